@@ -4,11 +4,14 @@
 #include "club/orders/member_sheet.hpp"
 #include "wasm/wallet.hpp"
 
-// What the treasurer's page, the desk, asks and gets. Amounts are text, as in wallet_messages.hpp,
-// and one that may be missing is empty if it is 0.
+// The JSON messages of the desk, the treasurer's page. Read `DeskRoutes`, at the end, first.
+// Amounts are text, and an optional one is empty if it is 0. The templates describe JSON:
+// `Omitted` is an optional member, `OneOf` an enum, `Only<"x">` an object with the one member x,
+// `Joined` an object with the members of two others, and `Written` a value that is JSON already.
 namespace bezant::web::page {
 
-/// As ClubOrder. A browser's history stores orders, so their names are part of a format.
+/// What the treasurer asks for. ClubOrder::Kind says which members each kind uses. A browser's
+/// history stores these messages, so their names must not change.
 struct DeskAction {
     /// These are in the order of ClubOrder::Kind, whose later kinds the desk does not use.
     OneOf<"add", "replace", "confirm", "lose", "rename", "leave", "topUp", "expense", "refund",
@@ -17,7 +20,7 @@ struct DeskAction {
         kind;
     Omitted<std::vector<std::string>> members{};
     Omitted<std::string> text{};
-    Omitted<std::string> sealed_text{};  ///< in place of a `text` that may have a name
+    Omitted<std::string> sealed_text{};  ///< an encrypted `text`; see `seal_text`
     Omitted<std::string> amount{};
     Omitted<std::vector<std::string>> rates{};  ///< in the order of `members`, as they were typed
     Omitted<bool> keeps_rates{};
@@ -34,29 +37,31 @@ BOOST_DESCRIBE_STRUCT(DeskAction, (),
                       (kind, members, text, sealed_text, amount, rates, keeps_rates, booking,
                        is_reversal, day, cancelled, request, code, id, output))
 
+/// An action as the page sends it to `desk_step`.
 struct DeskOrder : DeskAction {
-    std::string key;
-    Omitted<std::string> head;  ///< of the DeskStep before
+    std::string key;            ///< the idempotency key
+    Omitted<std::string> head;  ///< the `head` of the previous DeskStep
     Omitted<bool> is_agreed;    ///< without it, nothing is paid
 };
 BOOST_DESCRIBE_STRUCT(DeskOrder, (DeskAction), (key, head, is_agreed))
 
+/// The next step of an order. `says` describes it to the treasurer.
 struct DeskStep {
     bool is_done = false;
     bool is_last = false;  ///< it pays the order's money, so no step may follow it
     std::vector<Written<Phrase>> says{};
     std::vector<Written<Phrase>> warnings{};
     std::string address;  ///< of the card or the successor; or empty
-    std::string head;     ///< the last entry of the register that the sentences are about
+    std::string head;     ///< the register's last entry; the order fails if another follows
 };
 BOOST_DESCRIBE_STRUCT(DeskStep, (), (is_done, is_last, says, warnings, address, head))
 
 struct Debt {
     std::string title;
     std::string run;
-    std::string text;  ///< in place of `run`, if a booking has made the debt
+    std::string text;  ///< the text of the manual booking that made the debt, if any
     std::string amount;
-    std::string request;
+    std::string request;  ///< the address to pay
 };
 BOOST_DESCRIBE_STRUCT(Debt, (), (title, run, text, amount, request))
 
@@ -64,11 +69,11 @@ struct Member {
     std::string id;
     std::string name;
     std::string address;        ///< empty while she has no wallet
-    bool is_confirmed = false;  ///< if not, the address has only used her voucher
+    bool is_confirmed = false;  ///< if not, the address is only a guess, from her voucher
     bool has_left = false;
     bool is_settled = false;  ///< she has left, and has and owes nothing
     std::string balance;
-    std::string stranded;  ///< on her former cards
+    std::string stranded;  ///< the money left on her former cards
     std::string owes;
     std::string credit;
     std::string rate;  ///< of her next dues; empty if she has none yet
@@ -85,24 +90,24 @@ struct DeskRow {
     TransactionId id;
     std::uint32_t output = 0;
     std::uint32_t time = 0;
-    std::uint16_t day = 0;  ///< for which a booking counts, since 1970; 0 for that of its `time`
-    std::optional<DeskAction> cancellation;  ///< takes its booking back
+    std::uint16_t day = 0;  ///< a backdated booking's date, in days since 1970; otherwise 0
+    std::optional<DeskAction> cancellation;  ///< the action that undoes this booking
     Written<Phrase> kind;
     std::string note;
     std::string amount;
     bool can_refund = false;
-    bool awaits_cash = false;  ///< its payer has asked for cash, and the books have none for it
+    bool awaits_cash = false;  ///< its payer has asked for cash, and no cash is booked yet
 };
 BOOST_DESCRIBE_STRUCT(DeskRow, (),
                       (party, member, id, output, time, day, cancellation, kind, note, amount,
                        can_refund, awaits_cash))
-/// The sign is empty if the row changes neither the member's card nor the treasurers' money.
+/// A row with a plus or minus. It has neither if the member's or treasurers' money stays the same.
 using SignedRow = Joined<DeskRow, Only<"sign">>;
 
 struct DuesRun {
     std::string name;
     std::string sum{};
-    std::size_t charged = 0;
+    std::size_t charged = 0;  ///< the number of charges
     std::vector<Joined<Only<"member">, Only<"amount">>> debtors{};
 };
 BOOST_DESCRIBE_STRUCT(DuesRun, (), (name, sum, charged, debtors))
@@ -124,19 +129,20 @@ BOOST_DESCRIBE_STRUCT(Sign, (), (note, price, link))
 /// How many rows to list and, unless it is empty, the id of the member whose rows they are.
 using RowChoice = Joined<Only<"entries", std::uint64_t>, Only<"member">>;
 
+/// All that the desk shows. `role` is that of the open wallet (`role_of` in wallet_desk_view.cpp).
 struct Desk {
     OneOf<"treasurer", "unregistered", "former", "successor", "unfit"> role;
     std::string code;         ///< with which a treasurer hands over to this wallet
-    std::string owed;         ///< what members have
-    std::string cash_box;     ///< what it should hold
-    std::string bank;         ///< what the account should hold
-    std::string former_have;  ///< what former treasurers have
+    std::string owed;         ///< the money that no treasurer or bar has; the club owes it
+    std::string cash_box;     ///< what the cash box should hold
+    std::string bank;         ///< what the bank account should hold
+    std::string former_have;  ///< the money in former treasurers' wallets
     std::vector<Member> members;
     std::vector<DuesRun> runs;            ///< newest first
     std::vector<std::string> used_cards;  ///< the addresses that members or the bar have had
     std::optional<Bar> bar;
     std::vector<Sign> signs;
-    bool needs_zone = false;        ///< the club is older than time zones, and has not chosen one
+    bool needs_zone = false;        ///< the register has entries, but no time zone yet
     std::vector<DeskRow> awaiting;  ///< the recent payments that await cash
     std::vector<DeskRow> undone;    ///< the recent rows of undone blocks
     std::vector<SignedRow> rows;    ///< newest first
@@ -147,8 +153,8 @@ BOOST_DESCRIBE_STRUCT(Desk, (),
 
 using SheetColumn = WordOf<sheet_column_names>;
 
-/// Pasted cells, and what the treasurer has said about them. With a card for each member, its JSON
-/// is the text of an order "moveIn".
+/// A pasted spreadsheet of members to import, with the meaning that the treasurer gave each column.
+/// The order "moveIn" has this message, with a card for each member, as its `text`.
 struct Sheet {
     std::string text;
     Omitted<std::vector<SheetColumn>> columns;
@@ -163,8 +169,8 @@ struct SheetPerson {
     std::string debt;
     std::string rate;
     bool needs_card = false;
-    bool is_left_out = false;
-    bool is_opened = false;  ///< the balance here is hers of an earlier sheet
+    bool is_left_out = false;  ///< she has left, or the club cannot pay her now
+    bool is_opened = false;    ///< she already has an opening balance, which is shown here
 };
 BOOST_DESCRIBE_STRUCT(SheetPerson, (),
                       (name, credit, debt, rate, needs_card, is_left_out, is_opened))
@@ -178,7 +184,7 @@ struct SheetPreview {
 };
 BOOST_DESCRIBE_STRUCT(SheetPreview, (), (people, credits, debts, total, warnings))
 
-/// It has either a preview or a problem.
+/// How a Sheet was understood. It has either a preview or a problem.
 struct SheetReading {
     std::vector<SheetColumn> columns;               ///< one that is not clear has an empty name
     std::vector<std::vector<std::string>> samples;  ///< the first cells of each column
@@ -198,12 +204,12 @@ BOOST_DESCRIBE_STRUCT(CashRequest, (), (member, amount, key))
 
 struct CashOut {
     std::string link;
-    /// Unless a payment is hers, the member gets no cash for it.
+    /// The payments to that link. The member gets cash only for those that she has made.
     std::vector<Joined<DeskRow, Only<"is_hers", bool>>> payments{};
 };
 BOOST_DESCRIBE_STRUCT(CashOut, (), (link, payments))
 
-/// In seconds since the club's clocks showed 1970.
+/// Both ends are in seconds since 1970, in the club's local time.
 struct Period {
     Omitted<std::uint32_t> since;
     Omitted<std::uint32_t> until;
@@ -211,7 +217,7 @@ struct Period {
 BOOST_DESCRIBE_STRUCT(Period, (), (since, until))
 using JournalRequest = Joined<Period, Only<"is_for_hledger", bool>>;
 
-/// A title has no amount. Only a row of the journal has the last three members.
+/// A heading, a sum, or a row of the journal. Only a row has `day`, `entered` and `note`.
 struct ReportLine {
     Written<Phrase> label;
     std::string_view mark{};
@@ -227,8 +233,8 @@ using Report = Joined<Only<"zone">, Only<"lines", std::vector<ReportLine>>>;
 
 namespace bezant::web::wallet {
 
-/// The further requests that only desk.wasm answers, so that a member's phone loads less. The
-/// context of each has the treasurer's seed.
+/// The desk's requests. Only desk.wasm has them, so that a member's phone loads less code. Each
+/// call's context has the treasurer's seed.
 struct DeskRoutes {
     static Result<page::Desk> desk(const Call& call, const page::RowChoice& rows);
     /// Returns the next step of an order, and makes its payment if the order `is_agreed`. Steps
@@ -254,7 +260,7 @@ BOOST_DESCRIBE_STRUCT(DeskRoutes, (),
 /// Parses an amount, which must be in whole hundredths.
 [[nodiscard]] Result<Amount> typed_cents(const Call& call, const std::string& typed);
 /// Returns the club's books at the wallet's tip, with the names that the context's seed decrypts.
-/// It waits like `await_club`. The result is valid only during this call.
+/// It fails with `too_early` until they are read. The result is valid only during this call.
 [[nodiscard]] Result<Treasury> named_treasury(const Call& call);
 
 }  // namespace bezant::web::wallet

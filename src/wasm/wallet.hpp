@@ -18,8 +18,9 @@
 namespace bezant::web::wallet {
 
 // The WebAssembly module of the wallet in a browser. The page's worker does all I/O, and calls the
-// functions of `Routes`. In a club, a *card* is a paper wallet, the *bar* is the wallet that sells
-// drinks, a *sign* is a drink's payment code, and the *desk* is the treasurer's page.
+// functions of `Routes` with JSON. The types `page::...` are those messages (wallet_messages.hpp),
+// and `Only<"x">` is a message with the one member x. After `Routes` come the helpers that the
+// module's files share.
 
 /// A wallet file and the light wallet of its keys.
 struct LoadedWallet {
@@ -36,7 +37,7 @@ struct Call {
     /// The reader of the club's books; empty on a network without a currency. It is kept when the
     /// same wallet is loaded again.
     std::optional<light::ClubReader>& club;
-    page::Context context;
+    page::Context context;  ///< what the worker adds: password, settings, random bytes
     Time now;
 
     /// A wallet must be open.
@@ -64,23 +65,26 @@ struct Routes {
 
     /// Returns the worker's next work: HTTP requests, what to store, and when to call again.
     static Result<page::Turn> turn(const Call& call, const LinkText& opened);
+    /// Reports that one of those HTTP requests has failed.
     static Result<void> failed(const Call& call, const page::FailedPost& post);
+    /// Retries all servers at once, as after the device has slept.
     static Result<void> wake(const Call& call);
     static Result<void> add_server(const Call& call, const LinkText& text);
     static Result<void> remove_server(const Call& call, const Only<"url">& url);
     static Result<void> acknowledge_servers(const Call& call);
-    /// Checks the chain of the signers that a link names, so that the owner can accept a forced
-    /// handover. A payment link is ignored: an owner who only means to pay might accept by habit.
+    /// Starts to check the forced handover that an invitation names, so that the user can `accept`
+    /// it. A payment link is ignored: a user who only means to pay might accept by habit.
     static Result<void> consider(const Call& call, const LinkText& text);
-    /// Accepts that handover, given the number of undone payments that the owner has seen.
+    /// Accepts that handover, given the number of undone payments that the user was shown.
     static Result<void> accept(const Call& call, const Only<"undone", std::size_t>& undone);
     static Result<std::string> invite(const Call& call, const Only<"server">& server);
 
     // Making a wallet, and using its password (wallet_keys.cpp).
 
+    /// Parses a link. The result has a request for its server, whose reply goes into `Joining`.
     static Result<page::Link> link(const Call& call, const LinkText& text);
     static Result<page::Network> network(const Call& call, const page::Joining& joining);
-    /// Takes a step in learning whether the link's voucher is spent.
+    /// Returns whether the link's voucher is spent, or the next server request to find that out.
     static Result<page::VoucherStep> voucher(const Call& call,
                                              const page::VoucherQuestion& question);
     static Result<page::Words> create(const Call& call, const page::Joining& joining);
@@ -90,13 +94,13 @@ struct Routes {
     /// Decrypts the card's secret in a link with its PIN, and returns it.
     static Result<std::string> unlock_card(const Call& call,
                                            const Joined<LinkText, Only<"pin">>& request);
-    /// Opens the wallet of the context's `card`. Its wallet file stores no secret.
+    /// Opens the wallet of the card secret in `context.card`. Its wallet file stores no secret.
     static Result<void> card(const Call& call, const page::Joining& joining);
-    /// Makes a card of the context's `entropy` and a random PIN, and keeps nothing of them.
+    /// Makes a new card to print, from `context.entropy` and a random PIN. It stores neither.
     static Result<page::BlankCard> blank_card(const Call& call,
                                               const Joined<page::Joining, Only<"pin">>& request);
     static Result<void> unlock(const Call& call);
-    static Result<page::Words> words(const Call& call);
+    static Result<page::Words> words(const Call& call);  ///< returns the seed phrase
     /// Returns the seed in hexadecimal. Later requests may give it in place of the password.
     static Result<std::string> seed(const Call& call);
 
@@ -106,25 +110,26 @@ struct Routes {
     static Result<page::Payee> payee(const Call& call, const Only<"text">& typed);
     /// Returns a warning if the link names signers that the wallet does not know.
     static Result<std::optional<page::Failure>> check_link(const Call& call, const LinkText& text);
-    /// Returns nothing if the register says nothing of the order. It fails for a sign or dues that
-    /// are withdrawn.
+    /// Returns what the register says of the order, if anything. Fails for withdrawn signs or dues.
     static Result<std::optional<page::ClubPayee>> club_payee(const Call& call,
                                                              const page::Order& sent);
+    /// Returns what an order would cost, or the earlier payment that seems to have paid it.
     static Result<std::variant<page::Quote, page::Paid>> quote(const Call& call,
                                                                const page::Order& sent);
     static Result<page::Paid> pay(const Call& call, const page::QuotedOrder& sent);
-    /// Pays back what is not yet refunded of a sale, so a repeat pays nothing. It also pays nothing
-    /// if it answers that it needs the password.
+    /// Refunds the rest of a sale, so a repeat pays nothing. If the sum needs a password and none
+    /// is given, it only says so.
     static Result<page::Refunded> refund(const Call& call, const page::SaleName& name);
     /// Withdraws a request for money.
     static Result<void> withdraw(const Call& call, const Only<"address">& typed);
     static Result<void> abandon(const Call& call, const Only<"id", TransactionId>& id);
-    /// Returns the one or two amounts that a text may mean.
+    /// Returns the one or two amounts that a text such as "1,000" may mean.
     static Result<std::vector<std::string>> amount(const Call& call, const Only<"text">& typed);
     /// Returns the most that one payment can pay now.
     static Result<std::string> payable(const Call& call);
     /// Returns an address's identicon in SVG.
     static Result<std::string> picture(const Call& call, const Only<"address">& typed);
+    /// Returns the HTTP requests that redeem a voucher. `redeemed` checks their replies.
     static Result<std::vector<page::Post>> redeem(const Call& call,
                                                   const page::Redemption& request);
     static Result<void> redeemed(const Call& call,
@@ -135,9 +140,9 @@ struct Routes {
     static Result<page::View> view(const Call& call, const page::Viewing& request);
     /// Returns all payments in CSV.
     static Result<std::string> statement(const Call& call);
-    /// Returns `club_of`, but waits (`too_early`) until the register is read or no server delivers.
+    /// Returns `club_of`. It fails with `too_early` while the register is still being fetched.
     static Result<std::optional<page::Club>> club(const Call& call);
-    /// Tells how a link's card relates to the open wallet. The context's `card` is its secret.
+    /// Tells how a link's card relates to the open wallet. `context.card` has the card's secret.
     static Result<page::OtherCard> other_card(const Call& call, const LinkText& text);
 };
 BOOST_DESCRIBE_STRUCT(Routes, (),
@@ -149,7 +154,7 @@ BOOST_DESCRIBE_STRUCT(Routes, (),
 
 using Answer = Result<json::value>;
 
-/// Answers by the function of `Table` that has this name; nothing if there is none.
+/// Dispatches a request to the function of `Table` with this name. Returns nothing if none has it.
 template <class Table>
 [[nodiscard]] std::optional<Answer> answer_by(std::string_view name, const Call& call,
                                               const json::value& request) {
@@ -163,7 +168,7 @@ template <class Table>
     });
     return answer;
 }
-/// Answers by `DeskRoutes` in desk.wasm, and gives nothing in a member's module.
+/// Dispatches to `DeskRoutes` in desk.wasm. In a member's module it returns nothing.
 [[nodiscard]] std::optional<Answer> desk_answer(std::string_view name, const Call& call,
                                                 const json::value& request);
 
@@ -196,10 +201,10 @@ template <class Table>
 /// The last two may be empty. Without any part it only closes the open wallet.
 [[nodiscard]] Result<void> load(const Call& call, ByteView parts);
 /// Returns four such parts: wallet file, state, a new base, and the base's checksum. The new base
-/// is empty if the stored one, whose checksum is the context's `base`, still serves.
+/// is empty if the browser's stored one (checksum `context.base`) is still valid.
 [[nodiscard]] Bytes save(const Call& call);
-/// Returns the wallet's seed: the context's `seed`, unless a `password` is given too; else the seed
-/// of its `card`; else the wallet file's, decrypted with the `password`.
+/// Returns the wallet's seed from the first that applies: `context.seed` if no password is given,
+/// `context.card`, or the wallet file, decrypted with `context.password`.
 [[nodiscard]] Result<SecretBytes<64>> seed_of(const Call& call);
 
 // wallet_paying.cpp
@@ -219,25 +224,25 @@ template <class Table>
 
 /// Gives the open wallet a reader of its club, from a books file, unless it has one.
 void open_club(const Call& call, ByteView books_file);
-/// Succeeds once the register or, with `whole`, all books that this wallet follows are read up to
-/// its tip. Until then it fails with `too_early`, or with a real error if no server can deliver.
+/// Succeeds once the register is read up to the wallet's tip; `whole` also requires the other
+/// books. Until then it fails with `too_early`, or with a real error if no server can deliver.
 [[nodiscard]] Result<void> await_club(const Call& call, bool whole);
 /// Returns what the register says of a payment, or why it must not be made. It waits (`too_early`)
 /// for the register, and for dues also for the books. If no server delivers, it uses the old copy
 /// of the register, and treats dues as an ordinary request.
 [[nodiscard]] Result<ClubPayment> ask_register(const Call& call, const Address& payee,
                                                Amount amount, std::uint32_t quantity);
-/// Returns the context's `zone` with its changes, which the browser knows.
+/// Returns the time zone in the context, with the UTC offsets that the browser has supplied.
 [[nodiscard]] TimeZone zone_of(const Call& call);
-/// Returns nothing on a network without a currency.
+/// Returns what the register says of this wallet; nothing on a network without a currency.
 [[nodiscard]] std::optional<page::Club> club_of(const Call& call);
-/// Returns the context's `invitation`, shortened for a QR code. Its first server becomes the
-/// context's `page`, unless that is a loopback URL.
+/// Returns `context.invitation`, shortened for a QR code. `context.page`, the URL of the page's
+/// server, replaces its first server, unless that URL is a loopback one.
 [[nodiscard]] Result<light::Link> printed_invitation(const Call& call);
 
 // wallet_view.cpp
 
-/// The payment must concern the wallet.
+/// Returns a payment's row in the history. The payment must concern the wallet.
 [[nodiscard]] page::Entry entry_of(const Call& call, const PaymentFacts& payment);
 [[nodiscard]] page::PaymentRequest request_of(const Call& call, const RequestReport& report);
 

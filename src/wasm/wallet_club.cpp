@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the phone of a member or of the bar (the wallet that sells drinks) learns from its club's
-// register. A card is a paper wallet; the treasurer can replace it, or report it lost.
-// `too_early()`, an `interrupted` error, makes the worker repeat a call after a server's reply.
+// Answers the wallet page's questions about its club: the wallet's role, its dues, and other cards.
+// `call.club` is the ClubReader, which fetches the register in the background. A call cannot block,
+// so it returns `too_early()` while data is missing, and is repeated after a server's next reply.
 #include "wasm/wallet.hpp"
 
 namespace bezant::web::wallet {
 
 namespace {
+
+bool is_too_early(const Result<void>& result) {
+    return !result && result.error().kind == ErrorKind::interrupted;
+}
 
 /// Returns what a replaced or lost card holds, and how much of that one payment can move.
 /// `successor` is the new card, or zeros while there is none.
@@ -22,6 +26,7 @@ page::FormerCard former_card(const Call& call, const PublicKeyHash& successor) {
 
 }  // namespace
 
+// Gives the wallet a ClubReader that starts from the cached books, or wakes the one that it has.
 void open_club(const Call& call, ByteView books_file) {
     const Parameters& rules = call.parameters();
     if (!rules.currency) return call.club.reset();
@@ -33,8 +38,8 @@ void open_club(const Call& call, ByteView books_file) {
     call.club.emplace(club, BooksCache::from_bytes(books_file, club).chain);
 }
 
-// Succeeds once the register or, with `whole`, all books that this wallet follows are read up to
-// its tip. An idle reader with a synced server is worth a wait: it will ask after this call.
+// Succeeds if the reader has the register up to the wallet's tip; with `whole`, also the books.
+// Otherwise it returns `too_early()` if a request is open or will be sent, and an error if not.
 Result<void> await_club(const Call& call, bool whole) {
     const light::ClubReader& reader = *call.club;
     if (whole ? reader.is_at(call.tip()) : reader.has_register_at(call.tip())) return {};
@@ -44,13 +49,14 @@ Result<void> await_club(const Call& call, bool whole) {
         environment_error(phrase("the wallet is not up to date"), phrase("try again when it is")))};
 }
 
+// Checks an intended payment against the register, which knows the dues and the bar's signs.
 Result<ClubPayment> ask_register(const Call& call, const Address& payee, Amount amount,
                                  std::uint32_t quantity) {
     if (!call.club) return ClubPayment{.amount = amount};
     const bool is_dues = call.club->treasury().club_register().charges.contains(payee.topic);
     if (is_dues) call.club->follow_dues();
     const auto read = await_club(call, is_dues);
-    if (!read && read.error().kind == ErrorKind::interrupted) return unexpected{read.error()};
+    if (is_too_early(read)) return unexpected{read.error()};
     // Stale books would miscount what is owed, so the dues are paid like an ordinary request.
     if (!read && is_dues) return ClubPayment{.amount = amount};
     return club_payment(call.club->treasury(), payee, amount,
@@ -69,21 +75,22 @@ std::optional<page::Club> club_of(const Call& call) {
     const Treasury& treasury = call.club->treasury();
     const Register& book = treasury.club_register();
     const PublicKeyHash& own = call.club->club().own;
-    const auto present = present_card_of(book, own);
+    // The card that has replaced this wallet, or the wallet itself; empty if it is not registered.
+    const auto present_card = present_card_of(book, own);
     std::string_view role = book.is_bar(own) ? "bar" : "member";
-    if (present != own) role = present ? "replaced" : "";
+    if (present_card != own) role = present_card ? "replaced" : "";
     const auto member = book.member_at.find(own);
-    const std::size_t cards = member != book.member_at.end()
-                                  ? book.members.at(member->second).addresses.size()
-                                  : book.bars.size();
+    const std::size_t cards_ever_held = member != book.member_at.end()
+                                            ? book.members.at(member->second).addresses.size()
+                                            : book.bars.size();
     page::Club club{.role = role,
-                    .has_former = present == own && cards > 1,
+                    .has_former = present_card == own && cards_ever_held > 1,
                     .is_read = call.club->has_register(),
                     .is_outdated = book.needs_later_version,
                     .address = call.text_of({own}),
                     .bar = book.bars.empty() ? "" : book.bars.back().name,
                     .treasurer = call.text_of({book.treasurer()})};
-    if (role == "replaced") club.former = former_card(call, *present);
+    if (role == "replaced") club.former = former_card(call, *present_card);
     if (!call.club->is_at(call.tip())) return club;
     club.dues.emplace();
     for (const auto& [address, each] : own_dues(treasury, [&] { return call.statement(); }))
@@ -93,10 +100,12 @@ std::optional<page::Club> club_of(const Call& call) {
 
 Result<std::optional<page::Club>> Routes::club(const Call& call) {
     const auto read = call.club ? await_club(call, false) : Result<void>{};
-    if (!read && read.error().kind == ErrorKind::interrupted) return too_early();
+    if (is_too_early(read)) return too_early();
     return club_of(call);
 }
 
+// Says how the card in a link relates to the open wallet. The page must first decrypt the card's
+// secret with its PIN, and pass it as `context.card`.
 Result<page::OtherCard> Routes::other_card(const Call& call, const LinkText& text) {
     const auto link = typed_link(call, text.value);
     if (!link) return unexpected{link.error()};
@@ -106,8 +115,7 @@ Result<page::OtherCard> Routes::other_card(const Call& call, const LinkText& tex
     if (!secret) return "locked";
     const PublicKeyHash card = owner_of(*secret, call.parameters());
     const PublicKeyHash& own = call.club->club().own;
-    if (const auto read = await_club(call, false);
-        card != own && !read && read.error().kind == ErrorKind::interrupted)
+    if (const auto read = await_club(call, false); card != own && is_too_early(read))
         return unexpected{read.error()};
     const Register& book = call.club->treasury().club_register();
     std::string_view kind = "other";
@@ -116,6 +124,8 @@ Result<page::OtherCard> Routes::other_card(const Call& call, const LinkText& tex
     return card == own ? "same" : kind;
 }
 
+// Shortens the invitation for a QR code. The page's own URL becomes its first server, unless that
+// is a loopback URL, which other devices cannot reach.
 Result<light::Link> printed_invitation(const Call& call) {
     auto link = light::link_from_text(call.context.invitation);
     if (!link) return link;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The desk is the treasurer's page. This file parses her orders, and makes the payments that
-// `next_step` (club/orders/order.hpp) decides on. A sheet is a pasted spreadsheet of members,
-// and a card is a member's paper wallet. The page repeats an order until all its steps are done.
+// Answers requests of the desk, the treasurer's page. `desk_step` parses an order, asks `next_step`
+// what is left to do, and makes that payment. The page repeats the order until all steps are done.
+// `read_sheet` previews a pasted spreadsheet of members, which a `moveIn` order then imports.
 #include <algorithm>
 
 #include "core/crypto/aead.hpp"
@@ -13,6 +13,7 @@ namespace bezant::web::wallet {
 
 namespace {
 
+/// Returns the key hash in a card's public code.
 Result<PublicKeyHash> typed_card(const Call& call, const std::string& code) {
     const auto link = typed_link(call, code);
     if (!link) return unexpected{link.error()};
@@ -24,7 +25,7 @@ Result<PublicKeyHash> typed_card(const Call& call, const std::string& code) {
     return address->owner;
 }
 
-Result<SealKey> key_of_texts(const Call& call) {
+Result<SealKey> text_encryption_key(const Call& call) {
     const auto seed = seed_of(call);
     if (!seed) return unexpected{seed.error()};
     return SealKey{tagged_hash("bezant/desk-text", seed->view()).bytes};
@@ -33,7 +34,7 @@ Result<SealKey> key_of_texts(const Call& call) {
 /// Decrypts the order's `sealed_text` (see `seal_text`); without one, returns its plain `text`.
 Result<std::string> text_of_order(const Call& call, const page::DeskOrder& sent) {
     if (sent.sealed_text.or_empty().empty()) return sent.text.or_empty();
-    const auto key = key_of_texts(call);
+    const auto key = text_encryption_key(call);
     if (!key) return unexpected{key.error()};
     const Bytes sealed = bytes_of(*sent.sealed_text);
     Decoder in{sealed};
@@ -92,12 +93,14 @@ Result<page::SheetPreview> preview_of(const MemberSheet& sheet, const Treasury& 
     const auto arrivals = people ? arrivals_of(*people, treasury) : unexpected{people.error()};
     if (!arrivals) return unexpected{arrivals.error()};
     page::SheetPreview preview;
-    std::array<Cents, 2> sums{};
+    Cents credits = 0;
+    Cents debts = 0;
     for (std::size_t i = 0; i < people->size(); ++i) {
         const Newcomer& person = (*people)[i];
         const Arrival& arrival = (*arrivals)[i];
+        // An opening balance that the books have already (`opened`) replaces the sheet's.
         const Cents balance = arrival.is_left_out ? 0 : arrival.opened.value_or(person.balance);
-        sums.at(balance < 0 ? 1 : 0) += std::abs(balance);
+        (balance < 0 ? debts : credits) += std::abs(balance);
         preview.people.push_back({.name = person.name,
                                   .credit = text_unless_zero(amount_of(balance)),
                                   .debt = text_unless_zero(amount_of(-balance)),
@@ -106,10 +109,11 @@ Result<page::SheetPreview> preview_of(const MemberSheet& sheet, const Treasury& 
                                   .is_left_out = arrival.is_left_out,
                                   .is_opened = arrival.opened.has_value()});
     }
-    preview.credits = cents_text(sums[0]);
-    preview.debts = cents_text(sums[1]);
+    preview.credits = cents_text(credits);
+    preview.debts = cents_text(debts);
+    const bool ends_with_total = sheet.heading_rows + people->size() < sheet.rows.size();
     for (const std::string& cell : sheet.rows.back())
-        if (sheet.heading_rows + people->size() < sheet.rows.size() && !cell.empty())
+        if (ends_with_total && !cell.empty())
             preview.total += (preview.total.empty() ? "" : " · ") + cell;
     if (const auto doubt = sheet.doubt_about_total(*people))
         preview.warnings.push_back(phrase_json(doubt->text));
@@ -118,14 +122,15 @@ Result<page::SheetPreview> preview_of(const MemberSheet& sheet, const Treasury& 
     return preview;
 }
 
-/// The desk waits while this is true. Otherwise it could report an order as done before that is
-/// final, or print a card for a member to whom a pending entry gives one.
+/// While this is true, requests fail with `too_early`, and are repeated later. Otherwise the desk
+/// could report an order as done before it is final, or print a second card for a member.
 bool has_pending_payment(const WalletStatement& statement) {
     return std::ranges::any_of(statement, [](const StatementRow& row) {
         return row.is_outgoing && row.status == PaymentStatus::waiting;
     });
 }
 
+/// Converts the page's order, in which most fields are optional texts, into a ClubOrder.
 Result<ClubOrder> desk_order_of(const Call& call, const page::DeskOrder& sent) {
     using enum ClubOrder::Kind;
     // A browser's history may have an order that only an earlier version knew.
@@ -177,14 +182,14 @@ Result<Receipt> merge_coins(const Call& call) {
     return unexpected{explain_refusal(receipt.error(), {}, call.decider(), FrontEnd::phone)};
 }
 
-/// Makes the step's payment if it `is_agreed`. Otherwise it pays nothing, and checks that the
-/// wallet could pay (except for a merge). `pass_on` pays all its money to the present treasurer.
+/// Makes the step's payment if the treasurer has agreed. Otherwise it pays nothing, and only checks
+/// that the wallet could pay (except for a merge).
 Result<std::optional<Receipt>> make_payment(const Call& call, const OrderStep& step,
                                             bool is_agreed) {
     using enum OrderStep::Kind;
     if (step.kind == done || (step.kind == merge && !is_agreed)) return std::nullopt;
     SendOrder order = order_for(step.payouts, call.parameters().address_prefix);
-    if (step.kind == pass_on) {
+    if (step.kind == pass_on) {  // a former treasurer pays all her money to the present one
         order.outputs = {{{}, call.club->treasury().club_register().treasurer()}};
         order.meaning = keys::AmountMeaning::all;
         order.label = handover_label;
@@ -212,6 +217,7 @@ Result<Amount> typed_cents(const Call& call, const std::string& typed) {
     return unexpected{input_error(phrase(to_text(SendError::fractional_amount)))};
 }
 
+// Returns the club's books, with the members' names decrypted by the treasurer's seed.
 Result<Treasury> named_treasury(const Call& call) {
     const auto seed = seed_of(call);
     if (!seed) return unexpected{seed.error()};
@@ -230,12 +236,13 @@ Result<page::SheetReading> DeskRoutes::read_sheet(const Call& call, const page::
     if (has_pending_payment(call.statement())) return too_early();
     page::SheetReading reading;
     reading.heading_rows = sheet->heading_rows;
-    for (std::size_t at = 0; at < sheet->columns.size(); ++at) {
-        reading.columns.push_back(page::SheetColumn::of(sheet->columns[at]));
+    // The page shows three sample cells of each column, from the last heading row on.
+    const std::size_t first_row = std::max<std::size_t>(sheet->heading_rows, 1) - 1;
+    for (std::size_t column = 0; column < sheet->columns.size(); ++column) {
+        reading.columns.push_back(page::SheetColumn::of(sheet->columns[column]));
         std::vector<std::string>& cells = reading.samples.emplace_back();
-        for (std::size_t i = std::max<std::size_t>(sheet->heading_rows, 1) - 1;
-             i < sheet->rows.size() && cells.size() < 3; ++i)
-            if (!sheet->rows[i][at].empty()) cells.push_back(sheet->rows[i][at]);
+        for (std::size_t row = first_row; row < sheet->rows.size() && cells.size() < 3; ++row)
+            if (!sheet->rows[row][column].empty()) cells.push_back(sheet->rows[row][column]);
     }
     auto preview = preview_of(*sheet, *treasury);
     if (preview) {
@@ -263,7 +270,7 @@ Result<page::DeskStep> DeskRoutes::desk_step(const Call& call, const page::DeskO
         step ? make_payment(call, *step, sent.is_agreed.or_empty()) : unexpected{step.error()};
     if (!paid) return unexpected{paid.error()};
     // `head` is the register's last entry that the treasurer has seen, or the one just made. The
-    // order's next step brings it back, so that a stale order cannot overrule a later entry.
+    // page sends it back with the next step, so that a stale order cannot overrule a later entry.
     const bool has_entered = *paid && step->kind == OrderStep::Kind::enter;
     const PublicKeyHash party = order->party();
     page::DeskStep shown{
@@ -277,10 +284,11 @@ Result<page::DeskStep> DeskRoutes::desk_step(const Call& call, const page::DeskO
     return shown;
 }
 
-// The padding hides how long a name is.
+// Encrypts an order's text, which may be a member's name, so that the browser's history can keep
+// it. The padding hides the name's length.
 Result<std::string> DeskRoutes::seal_text(const Call& call, const Only<"text">& plain) {
     std::string text = plain.value;
-    const auto key = key_of_texts(call);
+    const auto key = text_encryption_key(call);
     if (!key) return unexpected{key.error()};
     const auto nonce = fixed_from_hex<SealNonce>(call.context.nonce).value();
     text.resize((text.size() / light::note_bytes_max + 1) * light::note_bytes_max);
@@ -288,6 +296,7 @@ Result<std::string> DeskRoutes::seal_text(const Call& call, const Only<"text">& 
            to_hex(xchacha20_poly1305_encrypt(as_bytes(text), *key, nonce, {}));
 }
 
+// Signs a node's challenge with the wallet's first key, to prove who is asking.
 Result<std::string> DeskRoutes::challenge(const Call& call, const Only<"challenge">& hex) {
     const auto seed = seed_of(call);
     if (!seed) return unexpected{seed.error()};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the treasurer's page shows. A booking is a journal row that moves no coins, such as cash
-// spent. `is_office` means a present or former treasurer. A card is a paper wallet, the bar is the
-// wallet that sells drinks, and a member's "stranded" money is in her former wallets.
+// Converts a club's books into the `page::` structs that the treasurer's page shows. A journal row
+// is either a payment between two wallets, or a *booking*, which moves no coins (cash spent, say).
+// `is_office` means a present or former treasurer's wallet, and `is_club` any wallet of the club.
 #include <algorithm>
 #include <ranges>
 
@@ -55,6 +55,7 @@ std::vector<page::Member> members_of(const Call& call, const Treasury& treasury)
     return all;
 }
 
+/// Returns all addresses that members or the bar have had. A card with one of them is not blank.
 std::vector<std::string> used_cards(const Call& call, const Register& book) {
     std::vector<std::string> all;
     for (const auto& [owner, member] : book.member_at) all.push_back(call.text_of({owner}));
@@ -66,20 +67,20 @@ std::vector<std::string> used_cards(const Call& call, const Register& book) {
 std::vector<page::DuesRun> runs_of(const Treasury& treasury) {
     std::vector<page::DuesRun> runs;
     std::vector<Amount> sums;
-    std::map<std::string, std::size_t> places;
+    std::map<std::string, std::size_t> index_of_run;
     for (const RequestReport& each : treasury.requests()) {
         if (each.state == RequestState::withdrawn || each.run.empty()) continue;
-        const auto [place, is_new] = places.emplace(run_spelling(each.run), runs.size());
+        const auto [index, is_new] = index_of_run.emplace(run_spelling(each.run), runs.size());
         if (is_new) runs.push_back({each.run});
-        ++runs[place->second].charged;
+        ++runs[index->second].charged;
         sums.resize(runs.size());
-        add(sums[place->second], each.request.amount);
+        add(sums[index->second], each.request.amount);
     }
     for (std::size_t i = 0; i < runs.size(); ++i) runs[i].sum = to_text(sums[i]);
     for (const KnownMember& member : treasury.members().all()) {
         for (const auto& [request, amount] : treasury.account_of(member).debts)
             if (!request.run.empty())
-                runs.at(places.at(run_spelling(request.run)))
+                runs.at(index_of_run.at(run_spelling(request.run)))
                     .debtors.push_back({{id_text(&member)}, {to_text(amount)}});
     }
     return runs;
@@ -122,6 +123,7 @@ Result<std::vector<page::Sign>> signs_of(const Call& call, const Register& book)
     return all;
 }
 
+/// Describes a journal row from the club's side; `party` is the kind of wallet on the other side.
 page::DeskRow desk_row(const Call& call, const Treasury& treasury, const JournalRow& row) {
     const bool is_outgoing = is_office(row.from) || (row.from == Account::bar && !is_club(row.to));
     const Account other = is_outgoing ? row.to : row.from;
@@ -135,9 +137,9 @@ page::DeskRow desk_row(const Call& call, const Treasury& treasury, const Journal
     std::string text = treasury.text_of(row);
     if (text.empty() && row.kind == RowKind::expense)
         text = call.light().stored().records.label(subject_of(row.coin));
-    const auto refund =
-        refund_of(row.payer, row.reference, [](const OrderId&) { return std::nullopt; });
-    const bool is_open = is_office(row.to) && !is_office(row.from) && row.refunded == 0;
+    const auto no_earlier_refund = [](const OrderId&) { return std::nullopt; };
+    const bool is_refundable = refund_of(row.payer, row.reference, no_earlier_refund).has_value();
+    const bool is_kept_income = is_office(row.to) && !is_office(row.from) && row.refunded == 0;
     return {.party = party,
             .member = id_text(member),
             .id = row.coin.transaction,
@@ -148,44 +150,53 @@ page::DeskRow desk_row(const Call& call, const Treasury& treasury, const Journal
             .kind = phrase_json(phrase(row.name())),
             .note = text,
             .amount = cents_text(row.amount),
-            .can_refund = is_open && refund,
-            .awaits_cash = is_open && row.asks_for_cash() && row.is_unexplained()};
+            .can_refund = is_kept_income && is_refundable,
+            .awaits_cash = is_kept_income && row.asks_for_cash() && row.is_unexplained()};
 }
 
-/// Returns the newest rows that concern the chosen member or, without one, the
-/// treasurers' wallets and the bookings. `sign` is plus or minus for her wallets, or for the
-/// treasurers'. For a booking it is that of the cash box or bank account, and empty if both move.
+/// Returns the newest rows of the chosen member or, if none is chosen, of the treasurers, with all
+/// bookings. A row's `sign` is plus if she or they gain money, minus for a loss, or else empty.
 std::vector<page::SignedRow> rows_of(const Call& call, const Treasury& treasury,
                                      const page::RowChoice& chosen) {
     const auto& [count, member_id] = chosen;
     const KnownMember* const member =
         treasury.members().with_id(fixed_from_hex<MemberId>(member_id.value).value_or(MemberId{}));
-    const auto is_meant = [&](Account wallet, const PublicKeyHash& owner) {
+    const auto is_listed = [&](Account wallet, const PublicKeyHash& owner) {
         return member != nullptr ? treasury.members().at(owner) == member : is_office(wallet);
     };
     std::vector<page::SignedRow> all;
     for (const JournalRow& row : std::views::reverse(treasury.books().journal)) {
         if (all.size() == count.value) break;
-        const bool pays = is_meant(row.from, row.payer);
-        const bool gets = is_meant(row.to, row.payee);
-        const bool is_noted = member != nullptr ? row.member == member->id : is_booking(row.kind);
-        if (row.time == 0 || row.to == Account::board || (!pays && !gets && !is_noted)) continue;
-        const bool is_cash =
-            member == nullptr && is_noted && row.moves_cash() != row.rule().has(Account::bank);
-        const bool is_less =
-            is_cash ? row.credit() == Account::cash_box || row.credit() == Account::bank : pays;
-        const char* const sign = is_less ? "−" : "+";
-        all.push_back({desk_row(call, treasury, row), {pays == gets && !is_cash ? "" : sign}});
+        const bool pays = is_listed(row.from, row.payer);
+        const bool gets = is_listed(row.to, row.payee);
+        const bool is_booked_here =
+            member != nullptr ? row.member == member->id : is_booking(row.kind);
+        const bool is_genesis_or_entry = row.time == 0 || row.to == Account::board;
+        if (is_genesis_or_entry || (!pays && !gets && !is_booked_here)) continue;
+        // A booking that changes the cash box or the bank account, not both, has that one's sign.
+        const bool changes_cash_or_bank = member == nullptr && is_booked_here &&
+                                          row.moves_cash() != row.rule().has(Account::bank);
+        const bool is_decrease = changes_cash_or_bank ? row.credit() == Account::cash_box ||
+                                                            row.credit() == Account::bank
+                                                      : pays;
+        const char* const sign = is_decrease ? "−" : "+";
+        all.push_back(
+            {desk_row(call, treasury, row), {pays == gets && !changes_cash_or_bank ? "" : sign}});
     }
     return all;
 }
 
-/// Returns, for the last 30 days, the payments for which the treasurer has not yet booked the cash
-/// that the payer asks for or, with `of_undone`, the rows of undone blocks. The report has all.
-std::vector<page::DeskRow> notices_of(const Call& call, const Treasury& treasury, bool of_undone) {
+enum class Alert : std::uint8_t {
+    awaits_cash,  ///< the payer asks for cash, which the treasurer has not booked yet
+    undone,       ///< the row's block was undone
+};
+
+/// Returns the rows of the last 30 days that have this alert. The report has the older ones, too.
+std::vector<page::DeskRow> alerts_of(const Call& call, const Treasury& treasury, Alert alert) {
+    const bool of_undone = alert == Alert::undone;
     std::vector<page::DeskRow> all;
     for (const JournalRow& row : of_undone ? treasury.books().undone : treasury.books().journal)
-        if (row.time > unix_seconds(call.now) - std::int64_t{30} * 86'400 &&
+        if (row.time > unix_seconds(call.now) - 30 * seconds_per_day &&
             (of_undone || (row.asks_for_cash() && row.is_unexplained())))
             all.push_back(desk_row(call, treasury, row));
     return all;
@@ -236,12 +247,12 @@ Result<page::Desk> DeskRoutes::desk(const Call& call, const page::RowChoice& row
                       .bar = std::move(bar),
                       .signs = *std::move(signs),
                       .needs_zone = !book.entries.empty() && book.zone.empty(),
-                      .awaiting = notices_of(call, *treasury, false),
-                      .undone = notices_of(call, *treasury, true),
+                      .awaiting = alerts_of(call, *treasury, Alert::awaits_cash),
+                      .undone = alerts_of(call, *treasury, Alert::undone),
                       .rows = rows_of(call, *treasury, rows)};
 }
 
-// Whether a payment is hers is a dry run of the cash-out order.
+// Returns the link that a member pays to get cash, and the payments to that link so far.
 Result<page::CashOut> DeskRoutes::cash_out(const Call& call, const page::CashRequest& wanted) {
     const auto amount = typed_cents(call, wanted.amount);
     const auto treasury = amount ? named_treasury(call) : unexpected{amount.error()};
@@ -255,6 +266,7 @@ Result<page::CashOut> DeskRoutes::cash_out(const Call& call, const page::CashReq
         const ClubOrder order{.kind = ClubOrder::Kind::cash_out,
                               .members = {fixed_from_hex<MemberId>(wanted.member).value()},
                               .sale = row->coin};
+        // A dry run of the order fails unless this member has paid, and may get cash for it.
         const bool is_hers = next_step(order, {*treasury, {}, nullptr, {}}).has_value();
         cash.payments.push_back({desk_row(call, *treasury, *row), {is_hers}});
     }

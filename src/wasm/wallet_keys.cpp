@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The requests by which the page creates, restores, stores and unlocks the wallet in a browser.
-// The page does all I/O, so a request brings its own random bytes and the server's reply. A card is
-// a printed wallet: its secret is the entropy of a seed phrase. The desk is a treasurer's wallet.
+// The page does all I/O, so `call.context` brings the password and random bytes, and a `Joining`
+// brings a link and its server's reply. A card's secret is the entropy of a seed phrase.
 #include "core/base/text_encoding.hpp"
 #include "core/crypto/mnemonic.hpp"
 #include "core/ledger/currency.hpp"
@@ -18,9 +18,9 @@ constexpr SealCost phone_seal_cost{3, 65'536};
 /// The desk's password guards all the club's money against whoever copies the browser's files.
 constexpr std::ptrdiff_t desk_password_characters_min = 10;
 
-/// Returns bytes that the page has drawn at random.
+/// Decodes random bytes that the page has supplied.
 template <class Fixed>
-Fixed drawn(std::string_view hex) {
+Fixed random_from_page(std::string_view hex) {
     const auto bytes = fixed_from_hex<Fixed>(hex);
     CHECK(bytes, "the page draws the random bytes of a request");
     return *bytes;
@@ -51,8 +51,8 @@ Result<keys::WalletFile> sealed_file(const Call& call, const BlockHash& genesis,
                                      const keys::WalletSecret& secret) {
     if (const auto fit = check_new_password(call); !fit) return unexpected{fit.error()};
     const SealLock lock{.cost = phone_seal_cost,
-                        .salt = drawn<SealSalt>(call.context.salt),
-                        .nonce = drawn<SealNonce>(call.context.nonce)};
+                        .salt = random_from_page<SealSalt>(call.context.salt),
+                        .nonce = random_from_page<SealNonce>(call.context.nonce)};
     auto file = keys::make_wallet_file(genesis, keyring, secret, call.context.password, lock);
     if (!file) return unexpected{environment_error(phrase(to_text(file.error())))};
     return *std::move(file);
@@ -70,10 +70,11 @@ Error lacks_cards() {
     return input_error(phrase("this network has no cards"), phrase("ask for its invitation"));
 }
 
-/// Opens the unlocked wallet of a secret on the network of a link. The file of a card has no
-/// secret.
-Result<void> join(const Call& call, const page::Joining& joining, const keys::WalletSecret& secret,
-                  light::KeyAge age, bool is_card = false, std::uint32_t gap_limit = 0) {
+/// Makes the wallet of a secret for the link's network, and opens it unlocked. A card's wallet file
+/// stores no secret, and so has no password.
+Result<void> open_new_wallet(const Call& call, const page::Joining& joining,
+                             const keys::WalletSecret& secret, light::KeyAge age,
+                             bool is_card = false, std::uint32_t gap_limit = 0) {
     const auto network = network_of(joining);
     if (!network) return unexpected{network.error()};
     if (is_card && !network->parameters.currency) return unexpected{lacks_cards()};
@@ -92,11 +93,11 @@ Result<void> join(const Call& call, const page::Joining& joining, const keys::Wa
     if (!file) return unexpected{file.error()};
     light::StoredState stored = light::new_state(*network, keyring, age);
     stored.servers.push_back({.url = light::link_from_text(joining.link)->server});
-    if (const std::string stand_in = joining.stand_in.or_empty(); light::is_server_url(stand_in))
-        stored.servers.push_back({.url = stand_in});
+    if (const std::string fallback = joining.stand_in.or_empty(); light::is_server_url(fallback))
+        stored.servers.push_back({.url = fallback});
     call.open.emplace(*std::move(file), std::move(stored), std::move(keyring));
     if (age == light::KeyAge::used) call.light().apply(changes_of_restoring());
-    open_club(call, {});
+    open_club(call, /*books_file=*/{});
     return {};
 }
 
@@ -136,6 +137,7 @@ page::Words words_of(const keys::WalletSecret& secret) {
 
 }  // namespace
 
+// Splits a link into its fields, and adds the request that asks its server for the network.
 Result<page::Link> Routes::link(const Call& /*call*/, const LinkText& text) {
     const auto link = light::link_from_text(text.value);
     if (!link) return unexpected{link.error()};
@@ -144,8 +146,8 @@ Result<page::Link> Routes::link(const Call& /*call*/, const LinkText& text) {
     page::Link parts{payee_of(*link), post, link->server, link->further_servers, link->network};
     parts.is_voucher = link->voucher.has_value();
     if (!link->card) return parts;
-    if (const auto* bare = std::get_if<keys::CardSecret>(&*link->card))
-        parts.card = to_hex(bare->view());
+    if (const auto* unencrypted = std::get_if<keys::CardSecret>(&*link->card))
+        parts.card = to_hex(unencrypted->view());
     parts.card_id = std::visit([](const auto& each) { return to_hex(keys::card_id(each).view()); },
                                *link->card);
     return parts;
@@ -160,8 +162,8 @@ Result<page::Network> Routes::network(const Call& /*call*/, const page::Joining&
 }
 
 // Finds out whether the link's voucher is spent: first in the server's mempool, then on its chain.
-// The page posts each `body`, and calls again with the reply as `last`, until `body` is empty.
-// Nothing verifies the replies, so `is_used` only warns, and a wallet still tries the voucher.
+// Each call returns the answer, or else a request that the page posts before it calls again with
+// the reply. Nothing verifies the replies, so the answer only warns, and does not stop a wallet.
 Result<page::VoucherStep> Routes::voucher(const Call& /*call*/,
                                           const page::VoucherQuestion& question) {
     const auto& [joining, last_reply] = question;
@@ -169,32 +171,33 @@ Result<page::VoucherStep> Routes::voucher(const Call& /*call*/,
     if (!network) return unexpected{network.error()};
     const auto voucher = light::link_from_text(joining.link).value().voucher;
     const BlockHash& genesis = network->parameters.genesis_hash;
-    const auto asking = [&](light::Question next) {
+    const auto ask_server = [&](light::Question next) {
         return page::VoucherStep{{to_hex(encoded(light::Request{genesis, std::move(next)}))}};
     };
-    const auto saying = [](bool is_used) { return page::VoucherStep{{}, {is_used}}; };
-    if (!voucher) return saying(false);
+    const auto answer = [](bool is_used) { return page::VoucherStep{{}, {is_used}}; };
+    if (!voucher) return answer(false);
     const std::vector owners{voucher_owner(voucher->secret)};
     const auto spends_it = [&](const Transaction& payment) {
         return std::ranges::count(payment.inputs, voucher->coin, &Input::previous) > 0;
     };
     if (last_reply.value.or_empty().empty())
-        return asking(light::GetStatus{{{Height{0}, genesis}}, owners, {}});
+        return ask_server(light::GetStatus{{{Height{0}, genesis}}, owners, {}});
     const auto last = light::reply_from_bytes(bytes_of(*last_reply.value));
     if (const auto* status = last ? std::get_if<light::Status>(&*last) : nullptr) {
-        if (std::ranges::any_of(status->waiting, spends_it)) return saying(true);
-        return asking(light::GetPayments{{Height{1}, 0}, status->tip, owners});
+        if (std::ranges::any_of(status->waiting, spends_it)) return answer(true);
+        return ask_server(light::GetPayments{{Height{1}, 0}, status->tip, owners});
     }
     const auto* page = last ? std::get_if<light::Payments>(&*last) : nullptr;
-    return saying(page != nullptr && std::ranges::any_of(page->payments, spends_it,
+    return answer(page != nullptr && std::ranges::any_of(page->payments, spends_it,
                                                          &light::ProvenPayment::transaction));
 }
 
 Result<page::Words> Routes::create(const Call& call, const page::Joining& joining) {
     using Entropy = FixedBytes<struct EntropyTag, 16>;
     const keys::WalletSecret secret{
-        .entropy = secret_copy(drawn<Entropy>(call.context.entropy).view()), .passphrase = {}};
-    if (auto joined = join(call, joining, secret, light::KeyAge::fresh); !joined)
+        .entropy = secret_copy(random_from_page<Entropy>(call.context.entropy).view()),
+        .passphrase = {}};
+    if (auto joined = open_new_wallet(call, joining, secret, light::KeyAge::fresh); !joined)
         return unexpected{joined.error()};
     call.light().lock();
     return words_of(secret);
@@ -211,7 +214,8 @@ Result<void> Routes::restore(const Call& call, const page::Restoring& request) {
     const keys::WalletSecret secret{.entropy = *std::move(entropy),
                                     .passphrase = secret_copy(as_bytes(passphrase))};
     if (call.open) return replace_password(call, secret);
-    return join(call, request, secret, light::KeyAge::used, false, request.gap_limit);
+    return open_new_wallet(call, request, secret, light::KeyAge::used, /*is_card=*/false,
+                           request.gap_limit);
 }
 
 Result<std::string> Routes::unlock_card(const Call& /*call*/,
@@ -225,7 +229,7 @@ Result<std::string> Routes::unlock_card(const Call& /*call*/,
 
 Result<void> Routes::card(const Call& call, const page::Joining& joining) {
     const auto card = fixed_from_hex<keys::CardSecret>(call.context.card).value();
-    return join(call, joining, secret_of(card), light::KeyAge::used, true);
+    return open_new_wallet(call, joining, secret_of(card), light::KeyAge::used, /*is_card=*/true);
 }
 
 PublicKeyHash owner_of(const keys::CardSecret& card, const Parameters& network) {
@@ -238,35 +242,36 @@ PublicKeyHash owner_of(const keys::CardSecret& card, const Parameters& network) 
 Result<page::BlankCard> Routes::blank_card(const Call& call,
                                            const Joined<page::Joining, Only<"pin">>& request) {
     const auto network = network_of(request.first);
-    auto secret = network ? printed_invitation(call) : unexpected{network.error()};
-    if (!secret) return unexpected{secret.error()};
+    auto secret_link = network ? printed_invitation(call) : unexpected{network.error()};
+    if (!secret_link) return unexpected{secret_link.error()};
     if (!network->parameters.currency) return unexpected{lacks_cards()};
-    light::Link open = *secret;
-    const auto card = drawn<keys::CardSecret>(call.context.entropy);
-    const auto pin = drawn<keys::CardPin>(request.second.value);
+    light::Link public_link = *secret_link;
+    const auto card = random_from_page<keys::CardSecret>(call.context.entropy);
+    const auto pin = random_from_page<keys::CardPin>(request.second.value);
     const auto locked = keys::lock_card(card, pin);
     if (!locked) return unexpected{locked.error()};
-    secret->card = *locked;
-    open.kind = light::Link::Kind::card;
-    open.address =
+    secret_link->card = *locked;
+    public_link.kind = light::Link::Kind::card;
+    public_link.address =
         address_of(owner_of(card, network->parameters), network->parameters.address_prefix);
-    return page::BlankCard{.secret_link = to_text(*secret),
+    return page::BlankCard{.secret_link = to_text(*secret_link),
                            .pin = keys::pin_text(pin),
-                           .public_link = to_text(open),
-                           .address = open.address,
+                           .public_link = to_text(public_link),
+                           .address = public_link.address,
                            .words = words_of(secret_of(card)).words};
 }
 
-// The parts, each after its length, are the wallet file, the light wallet's state, the *base* (a
-// snapshot to which that state adds later changes), and the club's cached books.
+// Opens the wallet that the browser has stored. It has four length-prefixed parts: the wallet file,
+// the light state's recent changes, the snapshot (*base*) that they apply to, and the club's books.
 Result<void> load(const Call& call, ByteView parts) {
     call.open.reset();
     if (parts.empty()) return {};
     Decoder in{parts};
     const auto next_part = [&] { return in.raw(in.u32("length"), "part"); };
     auto file = keys::wallet_file_from_bytes(next_part());
-    const ByteView memory = next_part();
-    auto stored = light::stored_state_from_bytes(memory, next_part());
+    const ByteView recent_changes = next_part();
+    const ByteView base = next_part();
+    auto stored = light::stored_state_from_bytes(recent_changes, base);
     if (!file || !stored || file->genesis != stored->parameters.genesis_hash)
         return unexpected{damaged_record()};
     const std::vector<PublicKey>& receiving = file->keys.front().keys;
@@ -277,9 +282,9 @@ Result<void> load(const Call& call, ByteView parts) {
     return {};
 }
 
-// Returns the first three parts of `load` and the base's checksum. The base is empty if the page's
-// stored one (`base`) still serves. This clears the flag of unsaved changes: if storing a user's
-// action fails, the page loads its old record, and what servers have told can be fetched again.
+// Returns the first three parts that `load` reads, and then the base's checksum. The base is empty
+// if the browser's copy is still valid. The state counts as saved even if the page fails to store
+// it: the page then reloads the old state, and the servers' data can be fetched again.
 Bytes save(const Call& call) {
     (void)call.light().source().take_changed();
     keys::WalletFile& file = call.wallet().file;

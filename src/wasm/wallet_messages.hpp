@@ -4,11 +4,15 @@
 #include "wallet/light/message_values.hpp"
 #include "web/api/failure_json.hpp"
 
-// The requests and answers of wasm/wallet.hpp. Amounts are text in the network's unit, such as
-// "2.50", because a JavaScript number cannot hold them all. Times are seconds since 1970.
+// The JSON messages between the wallet in a browser and its WebAssembly module. The page sends
+// requests through a worker, which does all I/O; `Routes` in wasm/wallet.hpp answers them.
+// `Only<"x", T>` is an object with one member x (by default a string), `Joined` has the members of
+// two objects, `OneOf` is a string enum, and an empty `Omitted` member is left out.
+// Amounts are text in the network's unit, such as "2.50", because a JavaScript number cannot hold
+// them all. Times are seconds since 1970.
 namespace bezant::web::page {
 
-/// What the worker adds to the page's requests. Each has only the members that it needs.
+/// Secrets, randomness and settings that the worker adds to a request, as far as that needs them.
 struct Context {
     std::string password;
     std::string seed;   ///< in hexadecimal; it serves in place of the password
@@ -48,6 +52,7 @@ struct Outgoing : Post {
 BOOST_DESCRIBE_STRUCT(Outgoing, (Post), (number, is_waiting))
 using FailedPost = Joined<Only<"number", std::uint64_t>, Only<"why">>;
 
+/// The worker's next work: what to post, whether to store wallet and books, and when to ask again.
 struct Turn {
     std::vector<Outgoing> requests;
     bool is_changed = false;
@@ -70,7 +75,7 @@ struct Payee {
 };
 BOOST_DESCRIBE_STRUCT(Payee, (), (address, amount, note, kind, claimed_name, epoch))
 
-/// A link, and the request with which a wallet asks its server for the network.
+/// A parsed link. Its Post asks the link's server which network it serves.
 struct Link : Payee, Post {
     std::string server{};
     std::vector<std::string> further_servers{};
@@ -82,7 +87,7 @@ struct Link : Payee, Post {
 BOOST_DESCRIBE_STRUCT(Link, (Payee, Post),
                       (server, further_servers, network, is_voucher, card, card_id))
 
-/// A link, and its server's reply to the request of that Link.
+/// A link's text, and the server's reply to that Post. A new wallet is made from these.
 struct Joining {
     std::string link;
     std::string reply;
@@ -112,6 +117,7 @@ struct Words {
 };
 BOOST_DESCRIBE_STRUCT(Words, (), (words, has_passphrase))
 
+/// A new paper wallet, to be printed.
 struct BlankCard {
     std::string secret_link;
     std::string pin;  ///< without it, the secret link opens nothing
@@ -121,13 +127,13 @@ struct BlankCard {
 };
 BOOST_DESCRIBE_STRUCT(BlankCard, (), (secret_link, pin, public_link, address, words))
 
-/// What a card is to the open wallet. A "replacement" is the present wallet of the same member, or
-/// of the same bar. A "locked" card first needs its PIN.
+/// How a card relates to the open wallet. A "replacement" is the present wallet of the same member,
+/// or of the same bar. A "locked" card first needs its PIN.
 using OtherCard = OneOf<"locked", "same", "bar", "replacement", "other">;
 
-/// `last` is the server's reply to the step before, if there was one.
+// The page learns in steps whether a voucher is spent. It posts each step's `body` to the server,
+// and passes the reply back as `last`. An empty `body` means that `is_used` is the answer.
 using VoucherQuestion = Joined<Joining, Only<"last", Omitted<std::string>>>;
-/// The body of the next request for the server; or, if that is empty, the answer.
 using VoucherStep = Joined<Only<"body">, Only<"is_used", bool>>;
 
 struct Redemption {
@@ -139,6 +145,7 @@ BOOST_DESCRIBE_STRUCT(Redemption, (), (link, is_warned, is_meant))
 
 // Receiving and paying.
 
+/// Asks the wallet to make a PaymentRequest.
 struct Receiving {
     std::string amount;  ///< empty if the payer chooses
     std::string note;
@@ -157,10 +164,11 @@ struct PaymentRequest : Payee {
 };
 BOOST_DESCRIBE_STRUCT(PaymentRequest, (Payee), (fragment, time, state, received, waiting, payments))
 
-/// A browser's history stores orders, so their names are part of a format.
+/// A payment to make. The page gets a Quote for it, sends a QuotedOrder, and gets Paid. A browser's
+/// history stores orders, so the members' names must not change.
 struct Order : Payee {
-    std::string key;                  ///< an order is paid once for its key
-    bool may_repeat = false;          ///< otherwise any equal payment counts as its payment
+    std::string key;                  ///< the idempotency key
+    bool may_repeat = false;          ///< pay even if an equal payment exists
     Omitted<std::uint32_t> quantity;  ///< of a drink with a price; at most quantity_max
 };
 BOOST_DESCRIBE_STRUCT(Order, (Payee), (key, may_repeat, quantity))
@@ -173,7 +181,7 @@ struct QuotedOrder : Order {
 };
 BOOST_DESCRIBE_STRUCT(QuotedOrder, (Order), (fee, total, fee_rate))
 
-/// A payment's id, and the position of one of its outputs.
+/// The sale to refund: a payment's id, and the position of one of its outputs.
 using SaleName = Joined<Only<"id", TransactionId>, Only<"output", std::optional<std::uint32_t>>>;
 using Refunded = Only<"needs_password", bool>;
 
@@ -200,7 +208,7 @@ struct Entry {
     bool is_refund = false;   ///< it gives a sale back. Name and note are those of the purchase
     PaymentState state;
     PaymentStatus status{};    ///< says why it has that state
-    bool can_abandon = false;  ///< only while a server answers, and one refuses it if any has it
+    bool can_abandon = false;  ///< the owner may abandon it now
     bool is_undone = false;    ///< its block has left the chain, and no server has it now
     bool is_final = false;     ///< its block is signed
     std::string amount;        ///< without the fee
@@ -229,6 +237,7 @@ struct Acquaintance {
 };
 BOOST_DESCRIBE_STRUCT(Acquaintance, (), (was_paid, name, is_name_taken))
 
+/// What an order would cost, for the owner to confirm.
 struct Quote {
     Acquaintance payee;
     bool needs_password = false;
@@ -244,7 +253,7 @@ BOOST_DESCRIBE_STRUCT(Quote, (),
 
 struct Paid {
     Entry paid;
-    /// What has made it: this call, an earlier one for this order, or another order.
+    /// Whether this call made the payment, an earlier call for this order, or another order.
     OneOf<"call", "order", "other"> by;
 };
 BOOST_DESCRIBE_STRUCT(Paid, (), (paid, by))
@@ -308,7 +317,7 @@ struct Club {
     OneOf<"", "member", "bar", "replaced"> role;
     std::optional<FormerCard> former{};  ///< only if it is replaced
     bool has_former = false;             ///< it may have replaced another wallet
-    bool is_read = false;                ///< until then, the other members may be old
+    bool is_read = false;                ///< if false, the other fields may be out of date
     bool is_outdated = false;            ///< a later version has written what this page cannot read
     std::string address;
     std::string bar;                          ///< the bar's name
@@ -350,6 +359,7 @@ struct Handover {
 };
 BOOST_DESCRIBE_STRUCT(Handover, (), (signers, undone))
 
+/// Asks for a View.
 struct Viewing {
     std::uint32_t entries = 0;  ///< how many payments, and how many single requests, to list
     std::vector<std::string> further_servers;         ///< that the opened link names
@@ -357,6 +367,7 @@ struct Viewing {
 };
 BOOST_DESCRIBE_STRUCT(Viewing, (), (entries, further_servers, seen_failures))
 
+/// All that the wallet's page displays.
 struct View {
     std::string name;  ///< of the network
     std::string unit;  ///< of a club's own money; empty for BZT

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// How the wallet on a phone requests and makes payments. A `Call` is one request of the page.
-// A *card* is a member's paper wallet, and the *bar* is the wallet that sells a club's drinks.
-// A *standing request*, or *sign*, is a link that anybody can pay many times, such as for a drink.
+// How the wallet in a browser requests and makes payments. A `Call` is one request of the page, and
+// `call.club` is set only in a club. To pay, the page calls `payee` to parse a link, `quote` to
+// show the cost, and `pay`. The last two check the order and look for an earlier payment of it.
 #include <algorithm>
 
 #include "core/base/text_encoding.hpp"
@@ -27,7 +27,7 @@ std::string trimmed(const std::string& text) {
 }
 
 /// Returns the order's idempotency key. The page draws it at random, and keeps it across reloads.
-std::string key_of(const page::Order& sent) {
+std::string idempotency_key_of(const page::Order& sent) {
     return sent.key.empty() ? "" : std::string{random_key_prefix} + sent.key;
 }
 
@@ -48,8 +48,8 @@ Result<CheckedOrder> order_of(const Call& call, const page::Order& sent) {
     if (const auto plain = light::check_note(note); !plain) return unexpected{plain.error()};
     auto club = ask_register(call, *address, *amount, sent.quantity.value_or(1));
     if (!club) return unexpected{club.error()};
-    // If nothing is owed, only a wallet that has paid these dues itself may pay them again. They
-    // then count as an ordinary request, so `paid_before` can make the page ask first.
+    // Settled dues are refused, unless this wallet has paid them. They then become an ordinary
+    // request, so that `paid_before` finds that payment, and the page asks before it pays again.
     if (club->kind == ClubPayment::Kind::dues && club->amount == Amount{}) {
         if (!call.decider().paid_to(*address).newest)
             return unexpected{
@@ -58,22 +58,20 @@ Result<CheckedOrder> order_of(const Call& call, const page::Order& sent) {
     }
     const bool is_once = sent.kind == light::Link::Kind::once && !sent.may_repeat;
     const bool is_dues = club->kind == ClubPayment::Kind::dues;
+    const Amount requested = is_dues ? club->requested : is_once ? club->amount : Amount{};
     return CheckedOrder{{.outputs = {{club->amount, address->owner}},
                          .fee = {},
-                         .idempotency_key = key_of(sent),
+                         .idempotency_key = idempotency_key_of(sent),
                          .label = club->kind == ClubPayment::Kind::other ? note : "",
-                         .requested = is_dues   ? club->requested
-                                      : is_once ? club->amount
-                                                : Amount{},
+                         .requested = requested,
                          .purposes = {{address->topic}}},
                         *club};
 }
 
 /// Fails unless the register is read up to the wallet's tip, because the payee's card may have been
-/// reported lost since. Two payees are exempt, so that no server can block them by withholding the
-/// register: a treasurer, who has no card, and the standing request of a non-member, such as the
-/// bar's code for a drink, which risks only the drink's price.
-Result<void> await_payee(const Call& call, const Address& payee) {
+/// reported lost. Two payees are exempt, so that a server cannot block them by withholding the
+/// register: a treasurer, who has no card, and a non-member's sign, which risks only its price.
+Result<void> await_register_for(const Call& call, const Address& payee) {
     if (!call.club) return {};
     const Register& book = call.club->treasury().club_register();
     const bool is_sign =
@@ -85,7 +83,8 @@ Error error_of(SendError error, const Call& call, const SendOrder& order) {
     return explain_refusal(error, order, call.decider(), FrontEnd::phone);
 }
 
-page::Paid paid_of(const Call& call, const Receipt& receipt, std::string_view by) {
+/// `by` tells the page what paid: this "call", an earlier try of this "order", or an "other" order.
+page::Paid paid_answer(const Call& call, const Receipt& receipt, std::string_view by) {
     const PaymentFacts* payment = call.light().books().graph().find(receipt.payment);
     CHECK(payment != nullptr, "a wallet keeps its own payments");
     return {entry_of(call, *payment), by};
@@ -95,11 +94,11 @@ page::Paid paid_of(const Call& call, const Receipt& receipt, std::string_view by
 /// before `order_of`, because the register may by now refuse the order, or change its amount.
 std::optional<page::Paid> paid_by_key(const Call& call, const page::Order& sent) {
     const PaymentFacts* const paid =
-        call.club && !key_of(sent).empty()
-            ? call.light().books().payment_with(id_of_key(key_of(sent), 0))
+        call.club && !idempotency_key_of(sent).empty()
+            ? call.light().books().payment_with(id_of_key(idempotency_key_of(sent), 0))
             : nullptr;
     if (paid == nullptr) return std::nullopt;
-    return paid_of(call, {paid->id, {}, {}}, "order");
+    return paid_answer(call, {paid->id, {}, {}}, "order");
 }
 
 /// Returns an earlier payment of this order or, unless it `may_repeat`, a similar one from any
@@ -109,7 +108,7 @@ std::optional<page::Paid> paid_before(const Call& call, const CheckedOrder& chec
     may_repeat = may_repeat || checked.club.kind == ClubPayment::Kind::dues;
     const auto earlier = call.decider().paid_before(checked.order, may_repeat);
     if (!earlier) return std::nullopt;
-    return paid_of(call, earlier->receipt, earlier->is_of_order ? "order" : "other");
+    return paid_answer(call, earlier->receipt, earlier->is_of_order ? "order" : "other");
 }
 
 /// Whether this sum, with all that any device has paid in the last 24 hours, exceeds the owner's
@@ -120,9 +119,8 @@ bool needs_password(const Call& call, Amount sum) {
     return sum > amount_from_text(call.context.limit).value_or(Amount{});
 }
 
-/// Maps the names under which the wallet has paid to their payees. `likeness_of` normalises each
-/// name. A payee's first name is the label of her address; a later one is stored with its payment.
-/// The bar has the name that the register gives it.
+/// Maps each known payee name, normalised by `likeness_of`, to its payees. The names come from
+/// address labels, from payments (see `keep_name`), and from the register for the bar.
 std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
     const light::LightWallet& light = call.light();
     std::multimap<std::string, PublicKeyHash> names;
@@ -158,18 +156,19 @@ page::Acquaintance acquaintance_of(const Call& call, const PublicKeyHash& payee,
                                    const std::string& claimed) {
     const auto names = paid_names(call);
     const bool was_paid = call.decider().has_paid(payee);
-    const bool is_hers = was_paid_as(names, claimed, payee);
-    const std::string first =
+    const bool is_her_name = was_paid_as(names, claimed, payee);
+    const std::string label =
         call.light().stored().records.label({LabelKind::address, payee.bytes});
-    const bool is_further = is_hers && likeness_of(first) != likeness_of(claimed);
-    const bool is_known = !likeness_of(claimed).empty() && names.contains(likeness_of(claimed));
+    const bool is_her_alias = is_her_name && likeness_of(label) != likeness_of(claimed);
+    const bool is_name_known =
+        !likeness_of(claimed).empty() && names.contains(likeness_of(claimed));
     page::Acquaintance known{
-        .was_paid = was_paid, .name = {}, .is_name_taken = is_known && !is_hers};
-    if (was_paid) known.name = is_further ? claimed : first;
+        .was_paid = was_paid, .name = {}, .is_name_taken = is_name_known && !is_her_name};
+    if (was_paid) known.name = is_her_alias ? claimed : label;
     return known;
 }
 
-/// All vouchers go to one address, so that a second try makes the same payment.
+/// Returns the one address that all vouchers are redeemed to, so a retry makes the same payment.
 Result<Address> address_for_vouchers(const Call& call) {
     if (call.parameters().currency)
         return call.decider().address_for(topic_of(TopicKind::redemption, {}));
@@ -186,17 +185,18 @@ Result<Address> address_for_vouchers(const Call& call) {
     return Address{owner};
 }
 
-/// Stores the name that the payee's link has claimed, for `paid_names`.
+/// Stores the name that the payee's link has claimed: as the label of her address if that has no
+/// label or mark yet, and otherwise with the payment.
 void keep_name(const Call& call, const Output& paid, const TransactionId& payment,
                const std::string& name) {
     light::LightWallet& own = call.light();
     if (likeness_of(name).empty() || !light::check_note(name) || is_ours(paid, own.keyring()))
         return;
     const WalletRecords& records = own.stored().records;
-    const std::string first = records.label({LabelKind::address, paid.owner.bytes});
-    if (likeness_of(first) == likeness_of(name)) return;
+    const std::string label = records.label({LabelKind::address, paid.owner.bytes});
+    if (likeness_of(label) == likeness_of(name)) return;
     ChangeSet changes;
-    if (first.empty() && records.mark_of(paid.owner) == AddressMark::none) {
+    if (label.empty() && records.mark_of(paid.owner) == AddressMark::none) {
         changes.records = records.changes_for(paid.owner, {name});
     } else {
         changes.records.set_fact(FactKind::further_name, payment.bytes, name);
@@ -275,8 +275,8 @@ Result<std::string> Routes::picture(const Call& call, const Only<"address">& typ
     return light::picture_of(address->owner);
 }
 
-// Returns, for each synced server, a request that submits the payment of the voucher's coin to this
-// wallet. The payment is not stored: until it is confirmed, the voucher can make it again.
+// Builds the payment that moves a voucher's coin to this wallet, and returns a request that submits
+// it to each synced server. The payment is not stored, because the voucher can rebuild it.
 Result<std::vector<page::Post>> Routes::redeem(const Call& call, const page::Redemption& request) {
     const BlockHash& genesis = call.parameters().genesis_hash;
     const light::Link link = light::link_from_text(request.link).value_or(light::Link{});
@@ -290,8 +290,8 @@ Result<std::vector<page::Post>> Routes::redeem(const Call& call, const page::Red
             return unexpected{input_error(phrase("this wallet has used this voucher already"))};
     const std::vector<std::string> servers = own.source().synced_servers(call.now);
     if (servers.empty()) return unexpected{error_of(SendError::scanning, call, {})};
-    // The treasurer may register the redeeming wallet as that of the voucher's member. So a wallet
-    // that is already in use submits nothing until its owner has agreed (`is_meant`).
+    // A club's voucher is for one member, and the treasurer may register the redeeming wallet as
+    // hers. So a wallet that is already in use needs the user's consent (`is_meant`).
     const bool is_in_use = !own.stored().payments.empty() || !own.stored().records.requests.empty();
     if (is_in_use && !request.is_meant) return {};
     if (const auto warning = light::epoch_warning(link, own, call.now);
@@ -396,13 +396,11 @@ Result<std::variant<page::Quote, page::Paid>> Routes::quote(const Call& call,
     order.fee.units_per_byte = light.source().fee_rate(call.now).value_or(0);
     const auto plan = call.decider().quote(order);
     if (!plan) return unexpected{error_of(plan.error(), call, order)};
-    if (auto known = await_payee(call, order.payee_at(0)); !known) return unexpected{known.error()};
-    // The page shows the last payment to this payee. Its amount must match, unless a price is set.
-    const auto same =
-        call.decider()
-            .paid_to(order.payee_at(0),
-                     checked->club.price > Amount{} ? std::nullopt : std::optional{plan->paid})
-            .newest;
+    if (auto known = await_register_for(call, order.payee_at(0)); !known)
+        return unexpected{known.error()};
+    // The page shows the last payment of this amount to the payee; of any amount for a priced sign.
+    const auto amount = checked->club.price > Amount{} ? std::nullopt : std::optional{plan->paid};
+    const auto earlier = call.decider().paid_to(order.payee_at(0), amount).newest;
     Amount total = plan->paid;
     add(total, plan->fee);
     page::Quote quote{
@@ -413,7 +411,7 @@ Result<std::variant<page::Quote, page::Paid>> Routes::quote(const Call& call,
         .total = to_text(total),
         .fee_rate = order.fee.units_per_byte,
         .is_own = is_ours(order.outputs.front(), light.keyring())};
-    if (same) quote.earlier = entry_of(call, *light.books().graph().find(same->payment));
+    if (earlier) quote.earlier = entry_of(call, *light.books().graph().find(earlier->payment));
     return quote;
 }
 
@@ -426,7 +424,8 @@ Result<page::Paid> Routes::pay(const Call& call, const page::QuotedOrder& sent) 
     if (!checked) return unexpected{checked.error()};
     if (auto paid = paid_before(call, *checked, sent.may_repeat)) return *std::move(paid);
     SendOrder& order = checked->order;
-    if (auto known = await_payee(call, order.payee_at(0)); !known) return unexpected{known.error()};
+    if (auto known = await_register_for(call, order.payee_at(0)); !known)
+        return unexpected{known.error()};
     order.fee = {.units_per_byte = sent.fee_rate,
                  .fee_max = amount_from_text(sent.fee).value_or(Amount{})};
     Amount total = order.outputs.front().amount;
@@ -441,7 +440,7 @@ Result<page::Paid> Routes::pay(const Call& call, const page::QuotedOrder& sent) 
     if (!receipt) return unexpected{receipt.error()};
     if (checked->club.kind == ClubPayment::Kind::other)
         keep_name(call, order.outputs.front(), receipt->payment, sent.claimed_name);
-    return paid_of(call, *receipt, "call");
+    return paid_answer(call, *receipt, "call");
 }
 
 // The bar refunds a member at her present address, so it must have read the register.
@@ -449,10 +448,11 @@ Result<page::Refunded> Routes::refund(const Call& call, const page::SaleName& na
     if (auto read = call.club ? await_club(call, false) : Result<void>{}; !read)
         return unexpected{read.error()};
     WalletStatement rows = call.statement();
-    // A stuck refund would be an error. But the phone keeps resubmitting it, so it counts as made.
+    // Treasury::refund fails on a stuck earlier refund. This wallet resubmits it, so it counts.
     for (StatementRow& row : rows) row.is_stuck = false;
     const auto sale = std::ranges::find_if(rows, [&](const StatementRow& row) {
-        return row.payment == name.first.value && row.output == name.second.value && row.payer &&
+        const auto& [id, output] = name;
+        return row.payment == id.value && row.output == output.value && row.payer &&
                row.status == PaymentStatus::confirmed;
     });
     if (!call.club || sale == rows.end())
@@ -461,14 +461,14 @@ Result<page::Refunded> Routes::refund(const Call& call, const page::SaleName& na
     if (!plan) return unexpected{plan.error()};
     const Amount rest = plan->payout.amount;
     if (rest > Amount{} && call.context.password.empty() && needs_password(call, rest))
-        return page::Refunded{true};
+        return page::Refunded{/*needs_password=*/true};
     if (rest > Amount{}) {
         plan->payout.note.clear();
         SendOrder order = order_for({&plan->payout, 1}, call.parameters().address_prefix);
         order.label = sale->note;
         if (const auto paid = pay_unlocking(call, order); !paid) return unexpected{paid.error()};
     }
-    return page::Refunded{false};
+    return page::Refunded{/*needs_password=*/false};
 }
 
 Result<void> Routes::withdraw(const Call& call, const Only<"address">& typed) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the wallet on a phone shows.
+// Builds what the browser's wallet shows. `Routes::view`, near the end, fills a `page::View` with
+// balance, history, requests and the bar's sales. The functions above it each convert one part.
 #include <algorithm>
 
 #include "club/till.hpp"
@@ -82,39 +83,40 @@ std::uint64_t quantity_of(Amount amount, Amount price) {
     return price > Amount{} && amount.value % price.value == 0 ? amount.value / price.value : 1;
 }
 
-/// Sets a history entry's name, note and purpose from the register, so that a restored wallet shows
-/// the same. `named` is the entry's payment or, for a refund, the purchase. `is_office` means a
-/// present or former treasurer. A *sign* is a drink's payment code, and a *card* a member's wallet.
-void name_by_register(const Call& call, const PaymentFacts& named, page::Entry& entry) {
+/// Labels a row of the history from the club's register, so that a restored wallet shows the same.
+/// For a refund, `payment` is the refunded purchase. "Treasurer" includes former ones.
+void label_from_register(const Call& call, const PaymentFacts& payment, page::Entry& entry) {
     const Register& book = call.club->treasury().club_register();
-    const Address paid = address_paid_by(named.transaction, 0);
-    const bool is_own = paid.owner == call.club->club().own;
-    const std::vector<Input>& inputs = named.transaction.inputs;
+    const Address paid = address_paid_by(payment.transaction, 0);
+    const bool to_this_wallet = paid.owner == call.club->club().own;
+    const std::vector<Input>& inputs = payment.transaction.inputs;
     const PublicKeyHash payer =
         inputs.empty() ? paid.owner : public_key_hash(inputs.front().public_key);
+    const bool from_treasurer = book.is_office(payer);
+    const bool to_treasurer = book.is_office(paid.owner);
     if (const auto sign = book.signs.find(paid); sign != book.signs.end()) {
-        entry.name = !is_own && book.is_bar(paid.owner) ? book.bars.back().name : "";
+        entry.name = !to_this_wallet && book.is_bar(paid.owner) ? book.bars.back().name : "";
         entry.note = sign->second.record.note;
         entry.quantity =
-            quantity_of(named.transaction.outputs[0].amount, sign->second.record.price);
+            quantity_of(payment.transaction.outputs[0].amount, sign->second.record.price);
     } else if (const auto charge = book.charges.find(paid.topic);
-               charge != book.charges.end() && book.is_office(paid.owner)) {
+               charge != book.charges.end() && to_treasurer) {
         entry.purpose = "dues";
         entry.name = charge->second.note;
         entry.note = charge->second.run;
-    } else if (book.is_office(paid.owner) && is_kind(paid.topic, TopicKind::cash_out)) {
+    } else if (to_treasurer && is_kind(paid.topic, TopicKind::cash_out)) {
         entry.purpose = "cashOut";
-    } else if (is_own && is_kind(paid.topic, TopicKind::refund)) {
+    } else if (to_this_wallet && is_kind(paid.topic, TopicKind::refund)) {
         // This wallet lacks the purchase, because the member made it with an earlier card.
-        entry.is_refund = book.is_bar(payer) || book.is_office(payer);
-    } else if (is_own && book.is_office(payer) && !book.is_office(paid.owner)) {
+        entry.is_refund = book.is_bar(payer) || from_treasurer;
+    } else if (to_this_wallet && from_treasurer && !to_treasurer) {
         entry.purpose = is_kind(paid.topic, TopicKind::top_up) ? "topUp" : "fromClub";
-    } else if (book.is_bar(payer) && book.is_office(paid.owner)) {
+    } else if (book.is_bar(payer) && to_treasurer) {
         entry.purpose = "takings";
     } else if (const auto card = present_card_of(book, payer);
                card && !card->is_zero() && payer != paid.owner &&
                card == present_card_of(book, paid.owner)) {
-        entry.purpose = "move";
+        entry.purpose = "move";  // between two cards of the same member, or of the bar
     }
 }
 
@@ -122,9 +124,9 @@ void name_by_register(const Call& call, const PaymentFacts& named, page::Entry& 
 /// hour's sales, which may still need a refund.
 page::Till shown_till(const Call& call, std::size_t count) {
     const light::LightWallet& light = call.light();
-    const Register none{.board = {}, .head = {}};
+    const Register empty_register{.board = {}, .head = {}};
     const Till till = till_of(light.books(), light.keyring(), light.stored().records,
-                              (call.club ? call.club->treasury().club_register() : none),
+                              (call.club ? call.club->treasury().club_register() : empty_register),
                               zone_of(call), call.now, count);
     std::vector<page::Sale> sales;
     for (const Sale& sale : till.newest) {
@@ -161,17 +163,19 @@ const PaymentFacts* purchase_of(const light::LightWallet& light, const PaymentFa
     return nullptr;
 }
 
-/// Returns the name under which the one payee of a payment was paid.
+/// Returns the name of an outgoing payment's only payee: the name recorded with this payment, or
+/// else the label of the payee's address.
 std::string payee_name_of(const light::LightWallet& light, const PaymentFacts& payment) {
     const WalletPayment meaning = light.books().item_of(&payment).value().payment;
     if (meaning.sent <= meaning.received || meaning.counterparts.size() != 1) return {};
     const WalletRecords& records = light.stored().records;
-    const std::string claimed = records.fact(FactKind::further_name, payment.id.bytes);
-    return claimed.empty()
+    const std::string recorded_name = records.fact(FactKind::further_name, payment.id.bytes);
+    return recorded_name.empty()
                ? records.label({LabelKind::address, meaning.counterparts[0].owner.bytes})
-               : claimed;
+               : recorded_name;
 }
 
+/// Describes a forced handover that the user may accept: its signers, and the payments it undoes.
 std::optional<page::Handover> handover_of(const Call& call) {
     const auto terms = call.light().source().handover();
     if (!terms) return std::nullopt;
@@ -182,8 +186,8 @@ std::optional<page::Handover> handover_of(const Call& call) {
     return handover;
 }
 
-/// Whether a failed payment has order ids, and final payments of any device have paid each in full.
-bool is_made_good(const WalletBooks& books, const Transaction& payment) {
+/// Whether a failed payment has order ids, and other, final payments have paid each order in full.
+bool was_paid_again(const WalletBooks& books, const Transaction& payment) {
     bool has_id = false;
     for (std::size_t i = 0; i < payment.outputs.size(); ++i) {
         for (const OrderId& id : ids_after(payment, i)) {
@@ -202,7 +206,7 @@ std::vector<page::Entry> failures_of(const Call& call, const std::vector<std::st
     for (const PaymentFacts* payment : books.failed()) {
         if (books.status_of(payment) == PaymentStatus::lost &&
             payment_state(books, *payment) == PaymentState::failed &&
-            !is_made_good(books, payment->transaction) &&
+            !was_paid_again(books, payment->transaction) &&
             std::ranges::count(seen, to_hex_reversed(payment->id.view())) == 0)
             failures.push_back(entry_of(call, *payment));
     }
@@ -216,8 +220,8 @@ struct History {
     bool has_older = false;
 };
 
-/// Lists the newest `count` payments, and among them up to a tenth as many more that give only
-/// crumbs. So nobody can cheaply push real payments off the screen.
+/// Lists the newest `count` payments. Those that bring only crumbs have a separate limit of
+/// `count / 10`, so that nobody can cheaply push real payments off the screen.
 History history_of(const light::LightWallet& light, std::uint64_t count) {
     History history;
     std::uint64_t crumbs = 0;
@@ -239,7 +243,8 @@ History history_of(const light::LightWallet& light, std::uint64_t count) {
     return history;
 }
 
-/// Returns all standing (reusable) requests and the newest `count` others.
+/// Returns all standing requests and the newest `count` others. Each names only those of its
+/// payments that `history` lists.
 std::vector<page::PaymentRequest> requests_of(const Call& call, const History& history,
                                               std::size_t count) {
     std::vector<TransactionId> listed;
@@ -269,6 +274,7 @@ page::PaymentRequest request_of(const Call& call, const RequestReport& report) {
     return request;
 }
 
+// Converts a payment to a row of the history. A refund shows the name and note of its purchase.
 page::Entry entry_of(const Call& call, const PaymentFacts& payment) {
     const light::LightWallet& light = call.light();
     const auto item = light.books().item_of(&payment);
@@ -278,7 +284,7 @@ page::Entry entry_of(const Call& call, const PaymentFacts& payment) {
     const Amount amount = is_outgoing ? Amount{meaning.sent.value - meaning.received.value}
                                       : Amount{meaning.received.value - meaning.sent.value};
     const PaymentFacts* const purchase = is_outgoing ? nullptr : purchase_of(light, payment);
-    const PaymentFacts& named = purchase == nullptr ? payment : *purchase;
+    const PaymentFacts& described = purchase == nullptr ? payment : *purchase;
     const bool is_refund =
         purchase != nullptr ||
         (is_outgoing && is_kind(address_paid_by(payment.transaction, 0).topic, TopicKind::refund));
@@ -296,13 +302,13 @@ page::Entry entry_of(const Call& call, const PaymentFacts& payment) {
         .amount = to_text(checked_subtract(amount, meaning.fee).value_or(Amount{})),
         .fee = text_unless_zero(meaning.fee),
         .address = paid_address(light, payment, is_outgoing),
-        .note = note_of(light, named),
-        .name = payee_name_of(light, named),
+        .note = note_of(light, described),
+        .name = payee_name_of(light, described),
         .time = item->time,
         .confirmations = item->confirmations,
         .weighed_confirmations = item->weighed_confirmations,
         .height = item->block ? std::optional{item->block->height} : std::nullopt};
-    if (call.club) name_by_register(call, named, entry);
+    if (call.club) label_from_register(call, described, entry);
     return entry;
 }
 

@@ -11,16 +11,21 @@ namespace bezant::node {
 
 namespace {
 
-// `concerns` asks here about one side of a payment: with `{}` as the transaction, whether it spends
-// the wallet's coins; with `{}` as the spent coins, whether it pays the wallet.
+bool spends_wallet_coins(const PaymentFacts& payment, const keys::Keyring& keyring) {
+    return concerns({}, payment.spent, keyring);
+}
+
+bool has_wallet_output(const PaymentFacts& payment, const keys::Keyring& keyring) {
+    return concerns(payment.transaction, {}, keyring);
+}
 
 /// Whether this is another person's payment to the wallet, was in a block, and is stored whole. The
 /// light file and the database copy such payments from each other, because neither a server nor a
 /// node's chain has them once their block is undone.
 bool was_received(const PaymentFacts& payment, const keys::Keyring& keyring) {
     return !payment.sightings.empty() && !payment.transaction.is_coinbase() &&
-           !payment.is_excerpt() && !concerns({}, payment.spent, keyring) &&
-           concerns(payment.transaction, {}, keyring);
+           !payment.is_excerpt() && !spends_wallet_coins(payment, keyring) &&
+           has_wallet_output(payment, keyring);
 }
 
 }  // namespace
@@ -95,30 +100,32 @@ Result<void> LightStore::open_database(keys::Keyring& keyring) {
     database_ = *std::move(database);
     if (auto durable = database_->make_durable(); !durable) return durable;
     if (!is_new) return database_->merge_keys_into(keyring);
-    if (auto begun = database_->begin(true); !begun) return begun;
+    if (auto begun = database_->begin(/*is_durable=*/true); !begun) return begun;
     database_->put(keyring.keys());
     database_->put(WalletProgress{.tip = {}, .reach = {}, .genesis = file_.genesis});
     return database_->commit();
 }
 
-// Builds the wallet from the light file and the database, which a node may have changed. Unless
-// `is_cache` is set, the light file still has the owner's records, such as labels and idempotency
-// keys, and these move to the database first.
+// Builds the wallet by merging the database, which a node may have changed, into `stored`, the
+// light file's content. An older light file (not `is_cache`) still has the user's records, such as
+// labels and idempotency keys. These move to the database first.
 Result<void> LightStore::load(light::StoredState stored) {
     keys::Keyring keyring = file_.keyring();
     Result<WalletContent> content;
     const bool was_cache = stored.is_cache;
-    if (system::is_taken(database_path_) ||
-        (!was_cache && (stored.records != WalletRecords{} || !stored.payments.empty()))) {
+    const bool needs_import =
+        !was_cache && (stored.records != WalletRecords{} || !stored.payments.empty());
+    if (system::is_taken(database_path_) || needs_import) {
         if (auto opened = open_database(keyring); !opened) return opened;
         if (auto imported = import_light_records(stored, *database_); !imported) return imported;
         content = database_->read_for(file_.genesis);
         if (!content) return unexpected{content.error()};
     }
-    std::set<TransactionId> made;
+    std::set<TransactionId> made_here;
     for (const PaymentFacts& payment : content->graph.all()) {
-        // Another person's payment that only the database has is copied if it is worth keeping.
-        if (!concerns({}, payment.spent, keyring) && !stored.payments.contains(payment.id)) {
+        const bool is_own = spends_wallet_coins(payment, keyring);
+        // Copy another person's payment that only the database has, unless it is spam or lost.
+        if (!is_own && !stored.payments.contains(payment.id)) {
             if (!was_received(payment, keyring) ||
                 (stored.ignores_crumbs && gives_only_crumbs(payment, keyring)) ||
                 database_->reported(payment.id).value_or(Reported{}).first == PaymentStatus::lost)
@@ -127,37 +134,37 @@ Result<void> LightStore::load(light::StoredState stored) {
         }
         PaymentFacts& kept =
             stored.payments.try_emplace(payment.id, without_blocks(payment)).first->second;
-        copy_decision(payment, kept);
-        if (concerns({}, payment.spent, keyring)) {
-            // The light file has an excerpt if the payment was not known to be the wallet's own.
-            if (!std::exchange(kept.output_indexes, {}).empty())
-                kept.transaction = payment.transaction;
+        copy_decision(payment, kept);  // the database says whether it is abandoned
+        if (is_own) {
+            // The light wallet may have taken it for another person's, and kept only an excerpt.
+            if (kept.is_excerpt()) kept.transaction = payment.transaction;
+            kept.output_indexes = {};
             kept.spent = payment.spent;
         }
-        // A *found* payment spends the wallet's coins, but its idempotency key may be unknown here.
-        if (!content->found.contains(payment.id)) made.insert(payment.id);
+        // `found` lists own payments that were made on another device, or before a restore.
+        if (!content->found.contains(payment.id)) made_here.insert(payment.id);
     }
     stored.records = std::move(content->records);
     stored.is_cache = true;
     payments_ = std::move(content->graph);
-    wallet_.emplace(std::move(stored), std::move(keyring), std::move(made));
-    // The file must say that its records have moved, or they would be imported again.
+    wallet_.emplace(std::move(stored), std::move(keyring), std::move(made_here));
+    // Make `save` rewrite an older light file, or its records would be imported again.
     if (!was_cache) wallet_->source().change();
     return {};
 }
 
-// Writes a ChangeSet to the database, in one durable transaction. `copy_decision` and `overrule`
-// replace what the owner decides about a payment, such as whether it is abandoned.
+// Writes a ChangeSet to the database, in one durable transaction. `overrule` adds a payment to
+// `payments_`, the database's copy in memory, and replaces its state, such as `is_abandoned`.
 Result<void> LightStore::store(const ChangeSet& changes) {
     if (!changes.made && changes.payments.empty() && changes.records == WalletRecords{}) return {};
     keys::Keyring keyring = wallet_->keyring();
     if (auto opened = open_database(keyring); !opened) return opened;
-    if (auto begun = database_->begin(true); !begun) return begun;
+    if (auto begun = database_->begin(/*is_durable=*/true); !begun) return begun;
     for (const PaymentFacts& payment : changes.payments) {
         const PaymentFacts* const known = payments_.find(payment.id);
         // The database holds no excerpts, but a node may have put the whole payment there.
         if (payment.is_excerpt() && known == nullptr) continue;
-        if (known == nullptr && concerns({}, payment.spent, keyring))
+        if (known == nullptr && spends_wallet_coins(payment, keyring))
             database_->put_found(payment.id);
         PaymentFacts decided = without_blocks(payment.is_excerpt() ? *known : payment);
         copy_decision(payment, decided);
@@ -172,8 +179,10 @@ Result<void> LightStore::store(const ChangeSet& changes) {
 // come first, because the light file counts how many of them a server was asked for.
 Result<void> LightStore::save() {
     keys::Keyring keyring = file_.keyring();
-    if (!keyring.merge(wallet_->keyring().keys(), wallet_->keyring().gap_limit()) ||
-        keyring.keys() != file_.keys || keyring.gap_limit() != file_.gap_limit) {
+    const bool have_keys_changed =
+        !keyring.merge(wallet_->keyring().keys(), wallet_->keyring().gap_limit()) ||
+        keyring.keys() != file_.keys || keyring.gap_limit() != file_.gap_limit;
+    if (have_keys_changed) {
         keyring = wallet_->keyring();
         auto file = change_wallet(path_, database_ ? &*database_ : nullptr, keyring);
         if (!file) return unexpected{file.error()};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The wallet's *file* has its keys, and its *database* has payments and records. The node's *store*
-// counts the issued addresses and the records (`text_count`), which reveals an old copy of either.
-// `scanner_->add({})` changes nothing, but writes the keys and all that is unsaved to the database.
+// Opens the wallet of a running node, keeps it up to date, and hands out its addresses. Events
+// schedule `follow`, which reads new blocks and then resubmits waiting payments (`tend_pool`).
+// The node's own database, the *store*, counts the wallet's issued addresses and its records
+// (`text_count`). These counts reveal an old copy of the wallet's file or database.
 #include "node/wallet/node_wallet.hpp"
 
 #include <algorithm>
@@ -19,6 +20,13 @@
 #include "wallet/books/order_ids.hpp"
 
 namespace bezant::node {
+
+namespace {
+
+/// Writes the keys and all unsaved changes, unless another program has locked the database.
+void flush_to_database(WalletScanner& scanner) { std::ignore = scanner.add({}); }
+
+}  // namespace
 
 void NodeWallet::report_wrong_password() {
     for (NodeListener* const listener : driver_.listeners()) listener->wallet_password_refused();
@@ -66,7 +74,7 @@ NodeWallet::~NodeWallet() {
     driver_.remove_listener(*this);
     if (!scanner_) return;
     if (system::stamp_of(path_) != file_stamp_) read_file();
-    std::ignore = scanner_->add({});
+    flush_to_database(*scanner_);
     update_store();
 }
 
@@ -97,14 +105,13 @@ Result<void> NodeWallet::open_database() {
     if (keyring_.has_old_gap_limit())
         options_.warn(light::problem_of(light::ProblemKind::old_gap_limit, {}).text);
     if (const auto warning = database_warning()) options_.warn(*warning);
-    std::ignore = scanner_->add({});
+    flush_to_database(*scanner_);
     update_store();
     return {};
 }
 
-/// Merges two other sources into the database: a second database in the node's folder (the command
-/// line may since have made one beside the wallet), and the records in an earlier release's light
-/// wallet file. Returns the incoming payments that this file has proofs of.
+/// Merges two leftovers into the database: a spare database in the node's folder, and the records
+/// in a light file of an earlier release. Returns the incoming payments that the light file proves.
 Result<std::vector<PaymentFacts>> NodeWallet::merge_other_stores() {
     if (const auto spare = spare_database(file_, options_.spare_folder);
         spare != database_path_ && system::is_taken(spare)) {
@@ -144,9 +151,9 @@ void NodeWallet::noticed(const Notice& notice, Time /*now*/) {
     if (scanner_->noticed(notice, options_.clock()) || has_moved) following_.begin();
 }
 
-/// The lock's timer stands still while the machine sleeps, so this checks the time of day, too.
 void NodeWallet::update() {
     const Time now = options_.clock();
+    // The timer that locks the keys stands still while the machine sleeps, so check the clock, too.
     if (locks_at_ && now >= *locks_at_) lock();
     if (system::stamp_of(path_) != file_stamp_) read_file();
     scanner_->update(now);
@@ -165,10 +172,12 @@ void NodeWallet::update() {
 void NodeWallet::watch() {
     // An idle signed chain makes no block that would trigger `tend_pool`.
     if (books().are_blocks_final() && !books().waiting().empty()) is_pool_due_ = true;
+    // Which payments are stuck depends on the wallet's state, and on the peers' minimum fees.
     if (state() != tended_state_ || driver_.participant().fee_floors_of_peers() != tended_floors_)
         is_pool_due_ = true;
     if (is_pool_due_ || database_->is_locked()) following_.begin();
-    if (!std::exchange(has_told_of_lock_, database_->is_locked()) && has_told_of_lock_)
+    const bool was_locked = std::exchange(has_told_of_lock_, database_->is_locked());
+    if (database_->is_locked() && !was_locked)
         options_.warn("another program has locked " + database_path_.string() +
                       ", so the wallet neither pays nor hands out addresses; end that program");
     // This moves SQLite's write-ahead log into the database, so that a copy without the log lacks
@@ -184,11 +193,11 @@ void NodeWallet::rescan() {
     following_.begin();
 }
 
-/// Does a portion of the background work after a change, and returns true when none is left. While
-/// the node's chain has less work than one that the wallet has seen, it does not call `update`.
+/// Reads a portion of the new blocks and, once the wallet is synced, does the work that they cause.
+/// Returns false if work is left, so that it is called again.
 bool NodeWallet::follow() {
     const auto is_synced = [&] { return scanner_->state() == WalletState::up_to_date; };
-    if (database_->is_locked()) std::ignore = scanner_->add({});
+    if (database_->is_locked()) flush_to_database(*scanner_);
     scanner_->read_blocks(options_.clock());
     if (scanner_->state() == WalletState::scanning) return false;
     if (is_synced()) update();  // which may find new keys in the file
@@ -200,21 +209,22 @@ bool NodeWallet::follow() {
     return is_synced() ? !is_pool_due_ : scanner_->state() != WalletState::scanning;
 }
 
-/// Submits the waiting payments that the pool lacks, notes stuck ones, and evicts expired ones: the
-/// pool's own expiry would start anew with each restart. Unless the wallet is up to date it only
-/// submits, because the payments may have been confirmed.
+/// Resubmits the waiting payments that the pool lacks. If the wallet is up to date, and so knows
+/// that they are unconfirmed, it also notes which are stuck, and evicts the expired ones. The
+/// pool's own expiry is not enough, because it starts anew with each restart.
 void NodeWallet::tend_pool() {
     const Mempool& pool = driver_.participant().mempool();
     const std::vector<WalletBooks::Payment> offered = scanner_->offered(options_.clock());
     tended_state_ = state();
     tended_floors_ = driver_.participant().fee_floors_of_peers();
-    if (tended_state_ == WalletState::up_to_date) {
-        const std::set<WalletBooks::Payment> kept{offered.begin(), offered.end()};
+    const bool is_up_to_date = tended_state_ == WalletState::up_to_date;
+    if (is_up_to_date) {
+        const std::set<WalletBooks::Payment> unexpired{offered.begin(), offered.end()};
         const Stuck before = stuck_;
         std::erase_if(stuck_,
                       [](const auto& each) { return each.second.kind == Obstacle::Kind::expired; });
         for (const PaymentFacts* payment : books().waiting()) {
-            if (kept.contains(payment)) continue;
+            if (unexpired.contains(payment)) continue;
             if (const auto held = pool.find(payment->id)) driver_.handle(PaymentExpired{*held});
             note_stuck(*payment, {Obstacle::Kind::expired}, before);
         }
@@ -222,9 +232,8 @@ void NodeWallet::tend_pool() {
     update_store();
     for (const PaymentFacts* payment : offered) {
         if (!pool.find(payment->id)) std::ignore = submit(payment->transaction);
-        if (const auto obstacle = tended_state_ == WalletState::up_to_date
-                                      ? obstacle_of_offered(*payment)
-                                      : std::nullopt)
+        if (!is_up_to_date) continue;
+        if (const auto obstacle = obstacle_of_offered(*payment))
             note_stuck(*payment, *obstacle, stuck_);
     }
 }
@@ -298,7 +307,7 @@ Result<Address> NodeWallet::issue_address(UserWallet::AddressUse use) {
     return Address{*owner};
 }
 
-// It decides while the file is locked, because the command line may hand out addresses, too.
+// The address is chosen under the file's lock, because the command line hands out addresses, too.
 Result<RequestReport> NodeWallet::request(RequestTerms terms) {
     terms.key = key_or_random(terms.key);
     has_new_changes_ = true;

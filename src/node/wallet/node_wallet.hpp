@@ -42,9 +42,9 @@ struct WalletOptions {
 using PaymentError = std::variant<SendError, Refusal>;
 
 /// The wallet of a running node. It reads new blocks, resubmits waiting payments to the mempool
-/// ("the pool"), locks itself in time, and tells the node's listeners of changes. It lives on the
-/// participant's thread. Its *file* has the keys, its *database* has payments and labels, and the
-/// node's *store* has counts that reveal an old copy of either.
+/// ("the pool"), locks itself after a timeout, and tells the node's listeners of changes. It runs
+/// on the participant's thread. It also counts its addresses and records in the node's store, to
+/// notice when its file or database has been replaced by an old copy.
 class NodeWallet final : private NodeListener {
 public:
     /// Opens the wallet. The driver must outlive it and have started before the event loop runs.
@@ -53,8 +53,8 @@ public:
         WalletOptions options);
     ~NodeWallet() override;
 
-    /// Brings the wallet up to date, but reads only a portion of the blocks that it lacks. Call it
-    /// before each of the functions below, and not from a listener.
+    /// Follows the chain and the pool. Of many unread blocks it reads some, and leaves the rest to
+    /// the background. Call it before each of the functions below, and not from a listener.
     void update();
     /// Does the periodic work that no event triggers. Call it about once a second.
     void watch();
@@ -71,16 +71,16 @@ public:
     [[nodiscard]] WalletState state() const;
     /// Says why the wallet is not up to date, and what to do.
     [[nodiscard]] std::optional<std::string> sync_warning() const;
-    /// Whether the wallet knows which of its addresses were paid. It does if it is up to date, or
-    /// was so (with a peer, or as the only node) and has heard of no missing block since.
+    /// Whether the wallet knows which of its addresses were paid: it is up to date, or was earlier
+    /// (with a peer, or as the only node), and the node has not fallen behind since.
     [[nodiscard]] bool knows_its_addresses() const;
-    /// Whether the signers are active, but seem to delay a payment of the wallet as flood control.
+    /// Whether the signers are online, but their spam limit seems to delay a payment of ours.
     [[nodiscard]] bool has_held_payment() const;
     enum class Warnings : std::uint8_t { all, own };
     /// Returns sentences that say why the balance may be wrong, and what to do. `own` leaves out
-    /// those that repeat the node's advice.
+    /// those that the node's status already shows.
     [[nodiscard]] std::vector<std::string> warnings(Warnings which = Warnings::all) const;
-    /// Returns the fee rate that a stuck payment lacked, if a peer still demands it; otherwise 0.
+    /// Returns the fee rate that a stuck payment would need, if a peer still demands it; else 0.
     [[nodiscard]] std::uint64_t missed_fee_rate() const;
     using Stuck = std::map<TransactionId, Obstacle>;
     /// Returns the waiting payments that are unlikely to be confirmed, each with the reason.
@@ -94,7 +94,7 @@ public:
     [[nodiscard]] const std::filesystem::path& path() const { return path_; }
     /// Unlocks the wallet for `length` with the file's decrypted seed, and derives missing keys.
     [[nodiscard]] Result<void> unlock(const SecretBytes<64>& seed, Duration length);
-    /// Tells the node's listeners.
+    /// Tells the node's listeners that somebody tried a wrong password.
     void report_wrong_password();
     void lock();
     /// When it locks itself, or nothing while it is locked.
@@ -114,7 +114,7 @@ public:
     /// Returns the first address of the wallet that has this label.
     [[nodiscard]] std::optional<Address> address_with(std::string_view label) const;
     [[nodiscard]] Result<void> set_label(const LabelSubject& subject, std::string text);
-    /// Gives an address a name, or a mark such as "a member's former address" (AddressMark).
+    /// Stores an address-book entry: a name, or an AddressMark such as "a member's former address".
     [[nodiscard]] Result<void> set_entry(const PublicKeyHash& key, const AddressEntry& entry);
 
     // Paying (node_wallet_paying.cpp). When a payment is made, it is in the database and in the
@@ -122,10 +122,12 @@ public:
     // sent, and never will be.
 
     using Paid = Result<Receipt, PaymentError>;
-    /// Each function below carries out what the function of the same name in `decider()` decides.
+    /// Returns the UserWallet that makes the decisions. The functions below store and send them.
     [[nodiscard]] UserWallet decider();
     [[nodiscard]] Paid pay(const SendOrder& order) { return carry_out(decider().pay(order)); }
+    /// Speeds up a waiting payment by a child that pays the fee for both (CPFP).
     [[nodiscard]] Paid bump(const TransactionId& payment, const FeeOrder& fee);
+    /// Consolidates coins of at most `amount_max` into one.
     [[nodiscard]] Paid merge(Amount amount_max, const FeeOrder& fee);
     [[nodiscard]] Result<keys::UnsignedPayment, SendError> prepare(const SendOrder& order);
     [[nodiscard]] Result<void> abandon(const TransactionId& payment);
@@ -139,8 +141,8 @@ private:
     void peer_connected(const PeerReport&) override {}
     void peer_gone(const PeerReport&) override {}
 
-    [[nodiscard]] bool follow();
-    void tend_pool();
+    [[nodiscard]] bool follow();  ///< does one step of background work; true if none is left
+    void tend_pool();             ///< resubmits waiting payments, and notes the stuck ones
     [[nodiscard]] NodeStatus node_status() const;
     [[nodiscard]] bool has_own_sync_warning() const;
     [[nodiscard]] std::optional<Obstacle> refusal_by_peers(const PaymentFacts& payment,
@@ -152,11 +154,11 @@ private:
     [[nodiscard]] std::optional<std::string> audit_warning() const;
     [[nodiscard]] Result<void, PaymentError> submit(Transaction payment,
                                                     const ChangeSet* changes = nullptr);
-    void share_keys();
+    void share_keys();  ///< writes new keys, and which are used, to the wallet's file
     void read_file();
     void update_store();
     [[nodiscard]] std::uint32_t issued_in_store();
-    [[nodiscard]] std::uint64_t text_count() const;
+    [[nodiscard]] std::uint64_t text_count() const;  ///< the number of records
     void tell(const WalletNotice& notice);
 
     [[nodiscard]] Paid carry_out(const UserWallet::Payment& decided);
@@ -164,7 +166,7 @@ private:
 
     Driver& driver_;
     WalletOptions options_;
-    system::FileLock use_;  ///< no other node can use the wallet
+    system::FileLock use_;  ///< keeps other nodes from using the wallet
     std::filesystem::path path_;
     keys::WalletFile file_;           ///< as it was last read
     system::FileStamp file_stamp_{};  ///< taken just before that read
@@ -174,19 +176,19 @@ private:
     std::optional<WalletDatabase> database_;
     std::optional<WalletScanner> scanner_;
     bool is_database_old_ = false;
-    bool was_up_to_date_ = false;  ///< see knows_its_addresses
-    WalletScanner::Audit told_audit_{};
-    bool has_told_of_lock_ = false;
-    bool has_new_changes_ = false;  ///< since the last call of `watch`
-    bool is_pool_due_ = true;       ///< `tend_pool`, which resubmits waiting payments, must run
-    // The stuck payments, and the state and the peers' fee floors at the last `tend_pool`.
+    bool was_up_to_date_ = false;        ///< see knows_its_addresses
+    WalletScanner::Audit told_audit_{};  ///< the last reported check of coins against the ledger
+    bool has_told_of_lock_ = false;      ///< it has warned that the database is locked
+    bool has_new_changes_ = false;       ///< since the last call of `watch`
+    bool is_pool_due_ = true;            ///< `tend_pool` must run
     Stuck stuck_;
+    // The state and the peers' minimum fees at the last `tend_pool`. A change makes it due again.
     WalletState tended_state_{};
     std::vector<Amount> tended_floors_;
     /// Each branch's numbers of keys and of used keys, when `share_keys` last updated the file.
     std::vector<std::size_t> shared_counts_;
     std::optional<Time> locks_at_;
-    PortionedWork following_;
+    PortionedWork following_;  ///< calls `follow` until it is done
     boost::asio::steady_timer locking_;
     Lifetime lifetime_;
 };

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Says whether a node's wallet is up to date, what it warns of, and why a payment is stuck (its
-// Obstacle). `scanner_` reads the node's chain into the wallet. WalletState is ordered from best to
-// worst, so `max` takes the worse of the wallet's and the node's. `concerns({}, spent, keyring_)`
-// asks whether a payment spends the wallet's coins.
+// The part of NodeWallet that advises the user: whether the wallet is up to date, what it warns of,
+// and why a payment is stuck. An Obstacle is such a reason.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,32 +10,46 @@
 
 namespace bezant::node {
 
+namespace {
+
+WalletState worse_of(WalletState one, WalletState other) { return std::max(one, other); }
+
+bool spends_coins_of(const PaymentFacts& payment, const keys::Keyring& keyring) {
+    return concerns({}, payment.spent, keyring);
+}
+
+}  // namespace
+
 NodeStatus NodeWallet::node_status() const {
     return status_of(driver_.participant(), driver_.archive(), system::time_of_day(),
                      driver_.role());
 }
 
-/// A node without peers can be up to date: on a test network it may be the only one. It is `unsure`
-/// if it was told to dial a peer.
+/// Combines the states of the node and of the scanner, which reads its chain. A node without peers
+/// is `unsure` only if it was told to dial one: on a test network it may be the only node.
 WalletState NodeWallet::state() const {
     if (driver_.participant().lacks_blocks())
-        return std::max(scanner_->state(), WalletState::catching_up);
+        return worse_of(scanner_->state(), WalletState::catching_up);
     const NodeStatus node = node_status();
     const SignedChain* const signing = driver_.participant().signed_chain();
-    // A payment made now could take the coins of a final one that this node lacks: if signers have
-    // signed two chains, if the only signer's vote record may be old, or if a signer still waits
-    // after its start to hear of later blocks. A wait that only lacks a peer is judged below.
+    // A signer is suspended if its vote record may be old. After a start, it listens for blocks.
+    const auto is_sole_signer_suspended = [&] {
+        return signing->voter().signs_alone() && signing->voter().is_suspended();
+    };
+    const auto is_starting_with_peers = [&] {
+        return signing->recovery().start() != StartWait::over &&
+               node.stall != ConditionKind::no_peer;
+    };
+    // In these cases the node may lack a final payment, whose coins a new one could spend again.
     if (node.stop == SigningStop::conflict ||
-        (signing != nullptr && signing->voter().signs_alone() && signing->voter().is_suspended()) ||
-        (signing != nullptr && signing->recovery().start() != StartWait::over &&
-         node.stall != ConditionKind::no_peer))
-        return std::max(scanner_->state(), WalletState::catching_up);
+        (signing != nullptr && (is_sole_signer_suspended() || is_starting_with_peers())))
+        return worse_of(scanner_->state(), WalletState::catching_up);
     const bool is_unsure = (node.needs_operator && !node.only_waits()) ||
                            (node.state == NodeState::alone && options_.expects_peers());
-    return std::max(scanner_->state(), is_unsure ? WalletState::unsure : WalletState::up_to_date);
+    return worse_of(scanner_->state(), is_unsure ? WalletState::unsure : WalletState::up_to_date);
 }
 
-/// Whether the wallet has a reason not to be up to date that the node's advice does not give.
+/// Whether the scanner is behind for a reason that the node's status does not explain.
 bool NodeWallet::has_own_sync_warning() const {
     return scanner_->state() == WalletState::scanning ||
            (scanner_->state() != WalletState::up_to_date && !driver_.participant().lacks_blocks());
@@ -64,17 +76,20 @@ bool NodeWallet::has_held_payment() const {
            !driver_.participant().signed_chain()->awaits_signers(system::time_of_day());
 }
 
+/// Whether the wallet knows which of its addresses were paid.
 bool NodeWallet::knows_its_addresses() const {
-    return state() <= (was_up_to_date_ ? WalletState::unsure : WalletState::up_to_date);
+    const WalletState present = state();
+    return present == WalletState::up_to_date ||
+           (was_up_to_date_ && present == WalletState::unsure);
 }
 
 std::vector<std::string> NodeWallet::warnings(Warnings which) const {
     std::vector<std::string> all;
     if (auto text = sync_warning(); text && (which == Warnings::all || has_own_sync_warning()))
         all.push_back(*std::move(text));
-    if (const NodeStatus node = node_status();
-        which == Warnings::all && (node.only_waits() || (node.is_disputed && !node.needs_operator)))
-        all.push_back(node.advice);
+    const NodeStatus node = node_status();
+    const bool has_mild_trouble = node.only_waits() || (node.is_disputed && !node.needs_operator);
+    if (which == Warnings::all && has_mild_trouble) all.push_back(node.advice);
     if (books().has_cheap_confirmations()) all.emplace_back(cheap_confirmations_warning);
     if (has_held_payment()) all.emplace_back(held_payment_warning);
     if (keyring_.lacks_keys() && scanner_->state() != WalletState::scanning) {
@@ -89,7 +104,7 @@ std::vector<std::string> NodeWallet::warnings(Warnings which) const {
         all.push_back(*std::move(text));
     Stuck own = stuck();
     std::erase_if(own, [&](const auto& each) {
-        return !concerns({}, scanner_->graph().find(each.first)->spent, keyring_);
+        return !spends_coins_of(*scanner_->graph().find(each.first), keyring_);
     });
     if (!own.empty()) all.push_back(advice_on(own.begin()->first, own.begin()->second));
     if (own.size() > 1)
@@ -119,23 +134,24 @@ std::optional<std::string> NodeWallet::database_warning() const {
            database_path_.string() + ", stop the node and run 'bezant wallet recover'";
 }
 
+/// Returns the payments that `note_stuck` has recorded, and that are still stuck.
 NodeWallet::Stuck NodeWallet::stuck() const {
     Stuck present;
-    for (const auto& [id, told] : stuck_)
+    for (const auto& [id, recorded] : stuck_)
         if (const auto obstacle = obstacle_of(id)) present.emplace(id, *obstacle);
     return present;
 }
 
-/// Returns why a payment that was reported as stuck still is; nothing if it is not.
+/// Checks a recorded payment again. Returns nothing if it is no longer stuck.
 std::optional<Obstacle> NodeWallet::obstacle_of(const TransactionId& payment) const {
-    const auto told = stuck_.find(payment);
+    const auto recorded = stuck_.find(payment);
     const PaymentFacts* const facts = scanner_->graph().find(payment);
-    if (told == stuck_.end() || books().status_of(facts) != PaymentStatus::waiting)
+    if (recorded == stuck_.end() || books().status_of(facts) != PaymentStatus::waiting)
         return std::nullopt;
-    if (told->second.kind != Obstacle::Kind::expired) return obstacle_of_offered(*facts);
+    if (recorded->second.kind != Obstacle::Kind::expired) return obstacle_of_offered(*facts);
     if (state() != WalletState::up_to_date || driver_.participant().mempool().find(payment))
         return std::nullopt;
-    return told->second;
+    return recorded->second;
 }
 
 /// Says why a payment that the wallet still submits is stuck: it or an ancestor lacks a coin, or
@@ -148,17 +164,18 @@ std::optional<Obstacle> NodeWallet::obstacle_of_offered(const PaymentFacts& paym
                           !books().ledger().holds(input.previous.transaction);
                });
     };
-    if (!books().ledger().holds(payment.id) && state() == WalletState::up_to_date &&
-        books().item_of(&payment) &&
+    const bool is_in_mempool = books().ledger().holds(payment.id);
+    if (!is_in_mempool && state() == WalletState::up_to_date && books().item_of(&payment) &&
         std::ranges::any_of(books().with_ancestors({&payment}), lacks_coin))
         return Obstacle{Obstacle::Kind::missing_coin};
     return refusal_by_peers(payment);
 }
 
+/// Records a stuck payment, and tells the listeners unless `before` has the same kind of obstacle.
 void NodeWallet::note_stuck(const PaymentFacts& payment, const Obstacle& obstacle,
                             const Stuck& before) {
-    const auto told = before.find(payment.id);
-    const bool is_news = told == before.end() || told->second.kind != obstacle.kind;
+    const auto recorded = before.find(payment.id);
+    const bool is_news = recorded == before.end() || recorded->second.kind != obstacle.kind;
     stuck_[payment.id] = obstacle;
     if (is_news)
         tell({.kind = WalletNotice::Kind::stuck,
@@ -169,9 +186,8 @@ void NodeWallet::note_stuck(const PaymentFacts& payment, const Obstacle& obstacl
 /// Whether a peer's demand is at most `peers_factor_max` times this node's own lowest fee rate,
 /// taken as at least 2 units a byte. This bounds how far peers can drive fees up.
 bool NodeWallet::is_reasonable(std::uint64_t fee_rate) const {
-    return fee_rate <= peers_factor_max *
-                           std::max<std::uint64_t>(
-                               2, fee_rate_to_reach(driver_.participant().mempool().fee_floor()));
+    const std::uint64_t own_rate = fee_rate_to_reach(driver_.participant().mempool().fee_floor());
+    return fee_rate <= peers_factor_max * std::max<std::uint64_t>(2, own_rate);
 }
 
 /// Returns the highest reasonable fee rate that a stuck payment lacked, if a peer still demands it.
@@ -180,22 +196,24 @@ std::uint64_t NodeWallet::missed_fee_rate() const {
     for (const auto& [id, obstacle] : stuck_)
         if (obstacle.kind == Obstacle::Kind::fee_too_low && is_reasonable(obstacle.fee_rate))
             missed = std::max(missed, obstacle.fee_rate);
-    return std::ranges::count(tended_floors_, missed, fee_rate_to_reach) > 0 ? missed : 0;
+    const bool peer_demands_it = std::ranges::count(tended_floors_, missed, fee_rate_to_reach) > 0;
+    return peer_demands_it ? missed : 0;
 }
 
+/// Whether a payment is overdue: it should have been confirmed by now.
 bool NodeWallet::has_missed_blocks(const PaymentFacts& payment) const {
     constexpr std::uint32_t missed_blocks_max = 6;
     if (books().are_blocks_final()) return options_.clock() - payment.seen_at >= signing_patience;
     return books().next_height().value >= payment.seen_height.value + missed_blocks_max;
 }
 
-/// Says why peers refuse a payment of the wallet, judging by their fee floors from low to high. If
-/// the lowest passes, higher ones count only when the payment is overdue, since those peers may be
-/// the miners. With `by_all`, only the lowest counts.
+/// Says why peers refuse a payment of the wallet. A peer's *floor* is the least fee per kilobyte
+/// that it relays. The payment is tested against the lowest floor. If it is overdue, it is also
+/// tested against the higher ones, as those peers may be the miners; `by_all` turns that off.
 std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment,
                                                      bool by_all) const {
     constexpr std::uint64_t kilobyte = 1'000;
-    if (!concerns({}, payment.spent, keyring_) || driver_.archive().parameters().currency)
+    if (!spends_coins_of(payment, keyring_) || driver_.archive().parameters().currency)
         return std::nullopt;
     const MempoolLimits& own = driver_.participant().mempool().limits();
     const WalletPayment meaning = meaning_of(payment, scanner_->graph(), keyring_);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// How a node carries out what its wallet decides.
+// How a node carries out what its UserWallet decides: it stores each payment through the scanner,
+// which writes the wallet's database, and then submits the payment to its own mempool.
 #include <algorithm>
 #include <tuple>
 
@@ -34,11 +35,12 @@ Result<keys::UnsignedPayment, SendError> NodeWallet::prepare(const SendOrder& or
     return std::move(decided->value);
 }
 
-/// Adds a child that pays for its parent. That cannot help if no peer relays the parent.
+/// Speeds up a payment by a child with a higher fee (CPFP). It fails if all peers refuse the
+/// payment itself, because a child cannot help then.
 NodeWallet::Paid NodeWallet::bump(const TransactionId& payment, const FeeOrder& fee) {
     if (const auto* const known = scanner_->graph().find(payment);
         known != nullptr && driver_.participant().mempool().find(payment) &&
-        refusal_by_peers(*known, true))
+        refusal_by_peers(*known, /*by_all=*/true))
         return unexpected{SendError::not_relayed};
     const UserWallet wallet = decider();
     return carry_out(wallet.sign(wallet.planner().bump(payment, fee, keyring_)));
@@ -55,20 +57,21 @@ NodeWallet::Paid NodeWallet::carry_out(const UserWallet::Payment& decided) {
     const auto& [receipt, changes] = *decided;
     if (!changes.made) return receipt;
     has_new_changes_ = true;
-    // The only ancestor that can be new is a sweep of the chosen coins to the wallet's first key,
-    // which order ids need as their payer. It pays nobody else, so it is safe to send first.
+    // An order id needs the lasting key as its payer, so the coins may first be swept to that key.
+    // Only such a sweep can be a new ancestor. It pays nobody else, so it is safe to send first.
     for (const PaymentFacts& ancestor : changes.payments) {
         if (scanner_->graph().find(ancestor.id) != nullptr) continue;
         if (auto swept = submit(ancestor.transaction); !swept) return unexpected{swept.error()};
     }
     const auto sent = submit(changes.made->transaction, &changes);
     const PaymentFacts* const stored = scanner_->graph().find(receipt.payment);
-    // A full pool can evict the stored payment at once. Abandoning it keeps it from being resent.
+    // `submit` can fail after it has stored the payment, if a full mempool evicts that at once.
+    // The user then gets an error, so abandon the payment, or the wallet would send it again.
     if (!sent && stored != nullptr) {
-        PaymentFacts withdrawn = *stored;
-        withdrawn.is_abandoned = true;
-        scanner_->learn(withdrawn);
-        std::ignore = scanner_->add({});
+        PaymentFacts abandoned = *stored;
+        abandoned.is_abandoned = true;
+        scanner_->learn(abandoned);
+        std::ignore = scanner_->add({});  // writes what `learn` has added
     }
     update();
     if (!sent) return unexpected{sent.error()};
@@ -82,7 +85,7 @@ Result<void> NodeWallet::abandon(const TransactionId& payment) {
     if (auto added = scanner_->add(*changes); !added) return added;
     has_new_changes_ = true;
     if (const auto held = driver_.participant().mempool().find(payment))
-        driver_.handle(PaymentExpired{*held});
+        driver_.handle(PaymentExpired{*held});  // drops it from the mempool
     update();
     return {};
 }

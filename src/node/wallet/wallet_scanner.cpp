@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// Finds a wallet's payments in a node. `read_blocks` walks the stored chain, and `noticed` follows
+// the mempool ("the pool"); both pass their finds to `take`. `content_.progress` has the last block
+// read, and the most work ever seen: while the node's chain has less, the wallet is `unsure`.
 #include "node/wallet/wallet_scanner.hpp"
 
 #include <algorithm>
@@ -25,6 +28,10 @@ std::vector<Output> coins_spent(const TransactionFact& fact, const Archive& arch
     return spent;
 }
 
+bool spends_own_coins(std::span<const Output> spent, const keys::Keyring& keyring) {
+    return concerns({}, spent, keyring);
+}
+
 }  // namespace
 
 WalletScanner::WalletScanner(WalletContent content, WalletDatabase& database,
@@ -42,16 +49,16 @@ WalletScanner::WalletScanner(WalletContent content, WalletDatabase& database,
     const BlockTree& blocks = driver_.archive().blocks();
     WalletProgress& progress = content_.progress;
     // Payments that are confirmed above the last reported block may still be news to the owner.
-    const auto told = blocks.find(progress.reported_tip);
-    books_.mark_changed(told ? next(blocks.height_of(blocks.fork_point(*told, ledger_.tip())))
-                             : Height{});
-    // Early releases stored only the height `reach`, and no work. It gives a lower bound, because
-    // no block has less work than the easiest target asks.
-    const Uint256 least =
+    const auto reported = blocks.find(progress.reported_tip);
+    books_.mark_changed(
+        reported ? next(blocks.height_of(blocks.fork_point(*reported, ledger_.tip()))) : Height{});
+    // Early releases stored the greatest height seen (`reach`), but not its work. Assume that each
+    // block up to there had the least possible work.
+    const Uint256 block_work_min =
         work_of_target(target_from_compact(driver.archive().parameters().target_limit).value());
     progress.work = std::max(
-        progress.work,
-        checked_multiply(least, std::uint64_t{progress.reach.value} + 1).value_or(Uint256{}));
+        progress.work, checked_multiply(block_work_min, std::uint64_t{progress.reach.value} + 1)
+                           .value_or(Uint256{}));
 }
 
 // The chain.
@@ -70,19 +77,18 @@ void WalletScanner::rescan() {
     audit_ = Audit::due;
 }
 
-/// The *audit* checks that books and ledger agree on the wallet's coins. After a first mismatch the
-/// chain is read again (`mending`). The check adds a hash of each coin in the books, and subtracts
-/// one of each own coin in the ledger. Two different sets give 0 only by a chance of 2^-64.
+/// Audits the books: the sum of the hashes of their coins must equal that of the wallet's coins in
+/// the ledger. Different sets pass with a chance of 2^-64. The first mismatch starts a rescan.
 void WalletScanner::compare_with_ledger() {
     std::size_t difference = 0;
-    const auto mark_of = [](const OutPoint& coin) {
-        std::size_t mark = DigestHasher{}(coin.transaction);
-        boost::hash_combine(mark, coin.index);
-        return mark;
+    const auto hash_of = [](const OutPoint& coin) {
+        std::size_t hash = DigestHasher{}(coin.transaction);
+        boost::hash_combine(hash, coin.index);
+        return hash;
     };
-    books_.each_coin([&](const OutPoint& coin) { difference += mark_of(coin); });
+    books_.each_coin([&](const OutPoint& coin) { difference += hash_of(coin); });
     driver_.ledger().each_coin([&](const OutPoint& outpoint, const Coin& coin) {
-        if (is_ours(coin.output, keyring_)) difference -= mark_of(outpoint);
+        if (is_ours(coin.output, keyring_)) difference -= hash_of(outpoint);
         return true;
     });
     if (audit_ == Audit::mending) {
@@ -98,9 +104,8 @@ Height WalletScanner::scanned_height() const {
     return blocks.height_of(blocks.find(content_.progress.tip).value_or(genesis_index));
 }
 
-/// Returns whether blocks that were read may have coins of keys that were not watched then. No
-/// address is handed out beyond the gap limit, so new keys matter only if that limit is raised, or
-/// if the gap after the last used key reaches past the watched keys.
+/// Returns whether the scan may have missed coins: the gap limit was raised since, or a key within
+/// the gap limit was not watched. Keys beyond that limit do not matter, as they are not handed out.
 bool WalletScanner::must_read_again() const {
     if (keyring_.gap_limit() > content_.progress.gap_limit) return true;
     for (std::size_t i = 0; i < keyring_.keys().size(); ++i) {
@@ -141,10 +146,9 @@ void WalletScanner::read_blocks(Time now) {
     save();
 }
 
-/// Steps from a block that has left the chain to its parent. It keeps those of its transactions on
-/// which known payments depend, as they now wait again or are lost. Going backwards finds children
-/// first. It also keeps those that concern the wallet. These are known already, unless the wallet's
-/// data were imported from an early release.
+/// Steps from a stale block to its parent. Transactions that known payments depend on are now
+/// unconfirmed, so it records them, going backwards to meet children first. It also records the
+/// wallet's own transactions, which an import from an early release may lack.
 void WalletScanner::step_back(BlockIndex block, Time now) {
     const BlockNode& stale = driver_.archive().blocks()[block];
     const Block body = driver_.ledger().block(stale.hash).value_or(Block{});
@@ -155,8 +159,8 @@ void WalletScanner::step_back(BlockIndex block, Time now) {
                            now);
     }
     content_.progress.tip = stale.header.previous;
-    // The work of a block that the operator has set aside no longer counts, or the wallet would
-    // stay unsure. A signed block leaves the chain only by such a decision.
+    // If the block was dropped on purpose, forget its work, or the wallet would stay unsure. That
+    // is so if the operator has set it aside, and for every signed block that leaves the chain.
     if (driver_.participant().chain().is_set_aside(block) || books_.are_blocks_final()) {
         content_.progress.reach = Height{stale.height.value - 1};
         content_.progress.work = driver_.archive().blocks()[stale.parent].work;
@@ -180,12 +184,13 @@ std::size_t WalletScanner::step_forward(Height height, Time now) {
     content_.progress.tip = stored.hash;
     const BlockNode& block =
         driver_.archive().blocks()[driver_.archive().blocks().ancestor(ledger_.tip(), height)];
-    // Remember the most work; with less, the wallet is unsure. The last forced handover's block may
-    // lower it, because that handover can give up blocks, such as those lost with a node's disk.
+    // Remember the most work seen. A forced handover can undo blocks, so the last one resets that.
     const SignedChain* const signing = driver_.participant().signed_chain();
-    if (block.work >= content_.progress.work ||
-        (signing != nullptr && signing->epochs().is_forced_from(height) &&
-         !signing->epochs().is_forced_from(next(height)))) {
+    const auto is_last_forced_handover = [&] {
+        return signing != nullptr && signing->epochs().is_forced_from(height) &&
+               !signing->epochs().is_forced_from(next(height));
+    };
+    if (block.work >= content_.progress.work || is_last_forced_handover()) {
         content_.progress.reach = height;
         content_.progress.work = block.work;
     }
@@ -210,13 +215,13 @@ bool WalletScanner::is_known_or_rival(const Transaction& transaction) const {
     });
 }
 
-/// Adds a payment from a block or the pool. One that is seen again keeps its `offered_at` unless it
-/// has expired. A new one that spends the wallet's coins, and was not submitted to this node, is
-/// listed in `found`: it may have an idempotency key that this wallet does not know.
+/// Adds a payment from a block or the pool. `is_submitted` says that a user gave it to this node.
 void WalletScanner::take(PaymentFacts facts, Time now, bool is_submitted) {
     const PaymentFacts* const known = graph().find(facts.id);
+    // Seeing a payment again restarts its time to expiry only if it has already expired.
     if (known != nullptr && !has_expired(*known, now)) facts.offered_at = known->offered_at;
-    if (known == nullptr && !is_submitted && concerns({}, facts.spent, keyring_))
+    // If another device has spent our coins, it may have used an idempotency key unknown here.
+    if (known == nullptr && !is_submitted && spends_own_coins(facts.spent, keyring_))
         content_.found.insert(facts.id);
     learn(std::move(facts));
 }
@@ -225,7 +230,7 @@ void WalletScanner::learn(PaymentFacts facts) {
     const PaymentFacts* const known = graph().find(facts.id);
     const PaymentFacts* const changed = content_.graph.add(std::move(facts));
     if (changed != nullptr) unsaved_.insert(changed);
-    // An abandoned payment is judged again without new facts: it waits if the pool has it.
+    // The books recheck an abandoned payment even without new facts, as it may be back in the pool.
     if (changed != nullptr || known->is_abandoned)
         books_.note(changed != nullptr ? changed : known, known == nullptr);
 }
@@ -233,10 +238,12 @@ void WalletScanner::learn(PaymentFacts facts) {
 // The pool. A `Notice` here is the participant's report of an event, not a server's URL.
 
 bool WalletScanner::noticed(const Notice& notice, Time now) {
-    // A payment from no peer counts as submitted to this node. But while the audit is due, as at
-    // start-up, it does not, because the node may have loaded it from its saved pool.
-    if (const auto* accepted = std::get_if<PaymentAccepted>(&notice))
-        return take_waiting(accepted->payment, now, !accepted->from && audit_ != Audit::due);
+    if (const auto* accepted = std::get_if<PaymentAccepted>(&notice)) {
+        // A payment that no peer has sent is a user's, except that the saved pool is loaded at
+        // start-up, while the audit is still due.
+        const bool is_submitted = !accepted->from && audit_ != Audit::due;
+        return take_waiting(accepted->payment, now, is_submitted);
+    }
     if (const auto* moved = std::get_if<TipMoved>(&notice))
         for (const TransactionIndex payment : moved->pool.returned) take_waiting(payment, now);
     if (const auto* attempt = std::get_if<DoubleSpendAttempted>(&notice))
@@ -251,9 +258,8 @@ PaymentFacts WalletScanner::facts_in_archive(TransactionIndex payment, Time now)
                     next(archive.blocks().height_of(archive.stored_tip())), now);
 }
 
-/// Takes a payment of the pool with its ancestors there, parents first, and returns true. It skips
-/// one that neither concerns the wallet nor is a known payment, or the rival or parent of one. It
-/// also skips another person's new payment beyond WalletLimits::waiting_bytes.
+/// Adds a payment of the pool and its unconfirmed ancestors, parents first. Returns false if it is
+/// irrelevant to the wallet, or if it is another person's, is new, and exceeds `waiting_bytes`.
 bool WalletScanner::take_waiting(TransactionIndex payment, Time now, bool is_submitted) {
     const Archive& archive = driver_.archive();
     const TransactionFact& fact = archive.transactions()[payment];
@@ -266,7 +272,7 @@ bool WalletScanner::take_waiting(TransactionIndex payment, Time now, bool is_sub
         if (const auto path = keyring_.path_of(output.owner);
             path && path->branch == keys::KeyBranch::receiving && output.amount > Amount{})
             keyring_.note_issued(path->index + 1);
-    const bool is_own = concerns({}, spent, keyring_);  // it spends the wallet's coins
+    const bool is_own = spends_own_coins(spent, keyring_);
     const Mempool& pool = driver_.participant().mempool();
     std::vector<TransactionIndex> family =
         pool.contains(payment) ? pool.ancestors(payment) : std::vector<TransactionIndex>{};
@@ -283,7 +289,7 @@ bool WalletScanner::take_waiting(TransactionIndex payment, Time now, bool is_sub
         waiting_bytes_ = bytes;
     }
     for (const TransactionIndex each : family) take(facts_in_archive(each, now), now, is_submitted);
-    // An own payment that is not stored yet was signed elsewhere. `add` puts it on the disk now.
+    // An own payment that is not stored yet was signed elsewhere. An empty `add` flushes it now.
     if (is_own && !unsaved_.empty()) std::ignore = add({});
     return true;
 }

@@ -14,28 +14,28 @@ bool is_known_failure(const PaymentFacts* payment, const WalletBooks& books) {
     return payment != nullptr && has_failed(books.status_of(payment));
 }
 
-/// Returns the coins that a payment and its failed ancestors spend, except those that these
-/// ancestors create. The coin of a failed coinbase is included.
+/// Returns the coins that a failed payment needs in order to be confirmed: its inputs. An input
+/// from a failed parent is replaced by that parent's inputs, unless the parent is a coinbase.
 std::vector<OutPoint> coins_needed_by(const PaymentFacts& failed, const WalletBooks& books) {
     std::vector<OutPoint> coins;
-    std::set listed{&failed};
-    for (std::vector next{&failed}; !next.empty();) {
-        const PaymentFacts* const payment = next.back();
-        next.pop_back();
+    std::set visited{&failed};
+    for (std::vector to_visit{&failed}; !to_visit.empty();) {
+        const PaymentFacts* const payment = to_visit.back();
+        to_visit.pop_back();
         for (const Input& input : payment->transaction.inputs) {
             const PaymentFacts* const parent = books.graph().find(input.previous.transaction);
             if (!is_known_failure(parent, books) || parent->transaction.is_coinbase()) {
                 coins.push_back(input.previous);
-            } else if (listed.insert(parent).second) {
-                next.push_back(parent);
+            } else if (visited.insert(parent).second) {
+                to_visit.push_back(parent);
             }
         }
     }
     return coins;
 }
 
-std::optional<keys::SpentCoin> largest_free(const std::vector<OutPoint>& coins,
-                                            const WalletBooks& books) {
+std::optional<keys::SpentCoin> largest_usable(const std::vector<OutPoint>& coins,
+                                              const WalletBooks& books) {
     std::optional<keys::SpentCoin> largest;
     for (const OutPoint& coin : coins) {
         if (!books.is_usable(coin)) continue;
@@ -46,17 +46,18 @@ std::optional<keys::SpentCoin> largest_free(const std::vector<OutPoint>& coins,
     return largest;
 }
 
-/// Returns for how many blocks the chain has lacked a coin that a failed payment needs. It counts
-/// from the block that spends the coin or, if the coin's creator has left the chain, from when the
-/// payment was made. Signed blocks measure no time, so on a signed network the creator may always
-/// come back (result 0), unless it is a coinbase whose height another block has taken.
-std::uint32_t blocks_without(const OutPoint& coin, const PaymentFacts& failed,
-                             const WalletBooks& books) {
+/// Returns for how many blocks the chain has lacked a coin that a failed payment needs.
+std::uint32_t blocks_since_missing(const OutPoint& coin, const PaymentFacts& failed,
+                                   const WalletBooks& books) {
+    // If no block spends the coin, its creator has left the chain: count from the failed payment.
+    // Signed blocks measure no time, so there the count is 0, unless the creator is a coinbase
+    // whose height another block has taken.
     Height since = books.are_blocks_final() ? books.next_height() : failed.seen_height;
     const PaymentFacts* const creator = books.graph().find(coin.transaction);
     if (books.are_blocks_final() && is_known_failure(creator, books) &&
         creator->transaction.is_coinbase())
         since = creator->transaction.lock_height;
+    // If a block spends the coin, count from that block.
     for (const PaymentFacts* spender : books.graph().spenders(coin))
         if (const Sighting* const block = books.on_chain(spender)) since = block->height;
     return books.next_height().value - std::min(since, books.next_height()).value;
@@ -68,8 +69,8 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
     std::vector<OutPoint> coins = coins_needed_by(failed, books);
     std::uint32_t depth = 0;
     for (const OutPoint& coin : coins)
-        if (!books.exists(coin)) depth = std::max(depth, blocks_without(coin, failed, books));
-    // No coin is needed if the chain has long ruled the payment out. Cheap blocks count for less.
+        if (!books.exists(coin)) depth = std::max(depth, blocks_since_missing(coin, failed, books));
+    // No coin is needed if the chain has long ruled the payment out. Low-work blocks count less.
     if (books.weighed(depth) >= final_confirmations) return {{}, depth};
     // Search breadth first: the needed coins, the outputs of the rivals that spend them, and so on.
     std::set<const PaymentFacts*> followed;
@@ -82,7 +83,7 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
                     descendants.push_back(spender->coin_at(i));
             }
         }
-        if (const auto coin = largest_free(coins, books)) return {coin, depth};
+        if (const auto coin = largest_usable(coins, books)) return {coin, depth};
         coins = std::move(descendants);
     }
     return {{}, depth};

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// The OnceRule of a network with a currency. Each output to a payee is followed by *references*:
-// outputs of amount 0 that carry an order id. The ledger confirms each id once for each payer, who
-// is the key of the first input. So that input is always of the wallet's first key, the *lasting*
-// one, which also gets the change.
+// On a network with a currency, the ledger keeps an order from being paid twice: it confirms each
+// order id once per payer, who is the key of the first input. So payments have this layout:
+//   inputs:  a coin of the lasting key, then any others
+//   outputs: for each payee the amount and then its references; last, change to the lasting key
+// `payment_of` finds an order's earlier payment by its ids, and `lay_out` builds a new one.
 #include <algorithm>
 
 #include "core/base/hex.hpp"
@@ -15,9 +16,9 @@ namespace bezant {
 namespace {
 
 /// Returns whether a payment has exactly the payees and amounts of an order, in any sequence. If
-/// the order names an id for each payee, the ids must match, too. An order for all money matches
-/// any amount.
-bool has_payees_of(const SendOrder& order, const Transaction& payment) {
+/// the order names an id for each payee, the ids must match, too. An order for the whole balance
+/// matches any amount.
+bool matches_order(const SendOrder& order, const Transaction& payment) {
     const bool has_row_ids = order.purpose_at(0).id.has_value();
     const auto row = [&](const Address& payee, Amount amount, const OrderId& id) {
         return std::tuple{payee, order.meaning == keys::AmountMeaning::all ? Amount{} : amount,
@@ -33,20 +34,20 @@ bool has_payees_of(const SendOrder& order, const Transaction& payment) {
         if (!is_reference(payment, i) && !ids.empty())
             paid.insert(row(address_paid_by(payment, i), payment.outputs[i].amount, ids.front()));
     }
-    // A payment of all money has no change, so it must end with a reference.
+    // A payment of the whole balance has no change, so it must end with a reference.
     return paid == wanted && (order.meaning != keys::AmountMeaning::all ||
                               is_reference(payment, payment.outputs.size() - 1));
 }
 
-/// Visits the ids of an order. A payee has the order's own id (flag false), which the order names
-/// or derives from its idempotency key. Paying a one-time request adds that request's id (flag
-/// true). An order that names no id and has no key gets its own ids only in `lay_out`.
-void each_id(const SendOrder& order, const std::function<void(const OrderId&, bool)>& visit) {
+/// Visits up to two ids for each payee: the order's own, if it names one or has an idempotency key
+/// to derive it from, and that of the one-time request that it pays.
+void each_id(const SendOrder& order,
+             const std::function<void(const OrderId&, bool is_of_request)>& visit) {
     for (std::size_t i = 0; i < order.outputs.size(); ++i) {
         const std::vector<Reference> references = references_of(order, i);
         if (order.purpose_at(i).id || !order.idempotency_key.empty())
-            visit(references.front().id, false);
-        if (references.size() > 1) visit(references.back().id, true);
+            visit(references.front().id, /*is_of_request=*/false);
+        if (references.size() > 1) visit(references.back().id, /*is_of_request=*/true);
     }
 }
 
@@ -67,17 +68,17 @@ public:
     }
 
     [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& /*order*/) const override {
-        return nullptr;
+        return nullptr;  // order ids leave no doubt
     }
 
     [[nodiscard]] Result<std::set<TransactionId>, SendError> attempts_at(
         const SendOrder& order) const override {
         if (const auto known = payment_of(order); !known) return unexpected{known.error()};
-        std::set<TransactionId> users;
+        std::set<TransactionId> attempts;
         each_id(order, [&](const OrderId& id, bool /*is_of_request*/) {
-            for (const PaymentFacts* user : users_of(id)) users.insert(user->id);
+            for (const PaymentFacts* payment : payments_using(id)) attempts.insert(payment->id);
         });
-        return users;
+        return attempts;
     }
 
     // An address without a topic is reused for any purpose.
@@ -85,12 +86,14 @@ public:
         return payee.has_topic();
     }
 
+    // Whether the order's own key or id tells it from a failed payment of the same payee and sum.
     [[nodiscard]] bool is_distinct(const SendOrder& order) const override {
         return order.requested == Amount{} && (order.has_named_key() || order.purpose_at(0).id);
     }
 
-    // Whether the ledger cannot confirm both `failed` and the order's new payment. An earlier
-    // *attempt* shares an id with the order. Otherwise an id of `failed` must be confirmed.
+    // Whether the ledger cannot confirm both `failed` and the order's new payment: they share an id
+    // (`is_attempt`), or a confirmed payment has used an id of `failed`. The books track an id as a
+    // pseudo-coin that its payment spends.
     [[nodiscard]] bool is_excluded(const PaymentFacts& failed, bool is_attempt) const override {
         return is_attempt ||
                std::ranges::any_of(claims_of(failed.transaction), [&](const OutPoint& claim) {
@@ -98,6 +101,7 @@ public:
                });
     }
 
+    // Adds the coins that the order's payment must spend. Each helper below says why.
     void add_coins(const SendOrder& order, std::vector<keys::SpentCoin>& coins) const override {
         if (order.meaning == keys::AmountMeaning::all) return;
         const Purpose first = order.purpose_at(0);
@@ -117,8 +121,7 @@ public:
     }
 
     // Puts a coin of the lasting key first, and the change last, without a reference. An order
-    // without an idempotency key gets one from its first coin and the time. The time is raised
-    // until no known payment has used that key.
+    // without an idempotency key gets an unused one, made of its first coin and the time.
     [[nodiscard]] Result<Decided<std::vector<Output>>, SendError> lay_out(
         keys::CoinChoice& choice, SendOrder order, Random /*random*/) const override {
         const PublicKeyHash lasting = first_owner();
@@ -129,7 +132,7 @@ public:
             order.idempotency_key = std::string{random_key_prefix} +
                                     to_hex(first.transaction.view()) + ':' +
                                     std::to_string(first.index) + ':' + std::to_string(time);
-            if (!users_of(id_of_key(order.idempotency_key, 0)).empty())
+            if (!payments_using(id_of_key(order.idempotency_key, 0)).empty())
                 order.idempotency_key.clear();
         }
         std::vector<Output> outputs;
@@ -143,11 +146,12 @@ public:
         return Decided<std::vector<Output>>{std::move(outputs)};
     }
 
+    // The ids are in the payment itself, so the wallet needs no record.
     void record(const SendOrder& /*order*/, const Receipt& /*receipt*/,
                 WalletRecords& /*changes*/) const override {}
 
 private:
-    [[nodiscard]] PaymentGraph::Payments users_of(const OrderId& id) const {
+    [[nodiscard]] PaymentGraph::Payments payments_using(const OrderId& id) const {
         return books_.graph().spenders(id_coin_of(lasting_key_of(keyring_), id));
     }
 
@@ -156,24 +160,25 @@ private:
     /// unknown here, the ledger confirms only one of the two. Fails if an id is in use for
     /// something else.
     [[nodiscard]] Result<const PaymentFacts*, SendError> payment_of(const SendOrder& order) const {
-        const PaymentFacts* of_key = nullptr;
-        const PaymentFacts* of_request = nullptr;
+        const PaymentFacts* with_own_id = nullptr;
+        const PaymentFacts* with_request_id = nullptr;
         each_id(order, [&](const OrderId& id, bool is_of_request) {
-            const PaymentFacts*& found = is_of_request ? of_request : of_key;
+            const PaymentFacts*& found = is_of_request ? with_request_id : with_own_id;
             if (found == nullptr) found = books_.payment_with(id);
         });
-        if (of_key != nullptr) {
-            if (has_payees_of(order, of_key->transaction)) return of_key;
+        if (with_own_id != nullptr) {
+            if (matches_order(order, with_own_id->transaction)) return with_own_id;
             return unexpected{SendError::key_of_another};
         }
-        if (of_request == nullptr || has_payees_of(order, of_request->transaction))
-            return of_request;
+        if (with_request_id == nullptr || matches_order(order, with_request_id->transaction))
+            return with_request_id;
         return unexpected{SendError::request_is_paid};
     }
 
-    /// Returns a payment's *heir*: the free coin into which its change has gone, through any number
-    /// of later payments. Returns nothing if one of them had no change.
-    [[nodiscard]] std::optional<keys::SpentCoin> heir_of(const PaymentFacts* payment) const {
+    /// Follows a payment's change through the payments that spend it, and returns the spendable
+    /// coin at the end. Returns nothing if there is none, as when one of them had no change.
+    [[nodiscard]] std::optional<keys::SpentCoin> latest_change_of(
+        const PaymentFacts* payment) const {
         while (true) {
             const std::size_t last = payment->transaction.outputs.size() - 1;
             if (!books_.is_change(payment, last)) return std::nullopt;
@@ -189,34 +194,35 @@ private:
         }
     }
 
-    void add_heir_of(const PaymentFacts* payment, std::vector<keys::SpentCoin>& coins) const {
-        const auto heir = heir_of(payment);
-        if (heir && std::ranges::count(coins, heir->coin, &keys::SpentCoin::coin) == 0)
-            coins.push_back(*heir);
+    void add_latest_change_of(const PaymentFacts* payment,
+                              std::vector<keys::SpentCoin>& coins) const {
+        const auto change = latest_change_of(payment);
+        if (change && std::ranges::count(coins, change->coin, &keys::SpentCoin::coin) == 0)
+            coins.push_back(*change);
     }
 
-    /// From a treasurer's first entry on, each of her payments spends the change of the one before.
-    /// So the ledger refuses a payment that was decided without the newest entries, and an undone
-    /// payment cannot come back beside one that was made in its place.
+    /// Chains a treasurer's payments: from her first register entry on, each spends the change of
+    /// the one before. A payment that overlooks a newer entry is then a double spend. So is an
+    /// undone payment, once another has been made in its place.
     void add_change_of_last_entry(std::vector<keys::SpentCoin>& coins) const {
         std::vector<WalletBooks::Payment> entries{books_.entry_payments().begin(),
                                                   books_.entry_payments().end()};
         books_.sort_newest_first(entries);
         const auto last = std::ranges::find_if(
             entries, [&](const PaymentFacts* each) { return !has_failed(books_.status_of(each)); });
-        if (last != entries.end()) add_heir_of(*last, coins);
+        if (last != entries.end()) add_latest_change_of(*last, coins);
     }
 
-    /// A later instalment or refund has another id than the earlier ones, but its amount depends on
-    /// theirs. So it spends their change. If a forced handover undoes them all, and the first part
-    /// is paid again with a larger amount, the later part can then never be confirmed.
+    /// Makes an instalment or refund spend the change of the earlier ones, because its amount
+    /// depends on theirs. Otherwise a forced handover could undo all parts, the first could be paid
+    /// again with a larger amount, and the later one, which has its own id, could still confirm.
     void add_change_of_earlier_parts(const PaymentTopic& topic,
                                      std::vector<keys::SpentCoin>& coins) const {
         for (const PaymentFacts* earlier : books_.own_payments()) {
             if (address_paid_by(earlier->transaction, 0).topic != topic ||
                 has_failed(books_.status_of(earlier)))
                 continue;
-            add_heir_of(earlier, coins);
+            add_latest_change_of(earlier, coins);
         }
         std::ranges::sort(coins, {}, &keys::SpentCoin::coin);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The OnceRule of a network without a currency. Its ledger has no order ids, so only the wallet's
-// records of idempotency keys say which order a payment was for.
+// records say which order a payment was for. A record has an idempotency key, the digest of the
+// order, and the receipt of its payment.
 #include <algorithm>
 
 #include "core/crypto/hash.hpp"
@@ -14,24 +15,25 @@ class OnceByRecords final : public OnceRule {
 public:
     using OnceRule::OnceRule;
 
+    // Returns the receipt of the order's earlier payment, unless that has failed.
     [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
         const SendOrder& order) const override {
-        const auto of_key = records_of(order);
+        const auto key_records = records_of(order);
         // Earlier releases deleted an abandoned payment, but kept its record.
         const auto status_of = [&](const IdempotencyRecord* record) {
             const PaymentFacts* const payment = books_.graph().find(record->receipt.payment);
             return payment == nullptr ? PaymentStatus::abandoned : books_.status_of(payment);
         };
-        // The payment that is most likely to reach the payee decides. Among equals, one that was
-        // made for this very order goes first, and then a confirmed one.
+        // Pick the best record (false sorts first): a live payment before a lost one, and that
+        // before an abandoned one. Among equals, prefer this very order, then a confirmed payment.
         const auto best =
-            std::ranges::min_element(of_key, {}, [&](const IdempotencyRecord* record) {
+            std::ranges::min_element(key_records, {}, [&](const IdempotencyRecord* record) {
                 const PaymentStatus status = status_of(record);
                 return std::tuple{status == PaymentStatus::abandoned, has_failed(status),
                                   record->order != digest_of(order),
                                   status != PaymentStatus::confirmed};
             });
-        if (best == of_key.end()) return std::nullopt;
+        if (best == key_records.end()) return std::nullopt;
         if (status_of(*best) != PaymentStatus::abandoned && (*best)->order != digest_of(order))
             return unexpected{SendError::key_of_another};
         if (!has_failed(status_of(*best))) return (*best)->receipt;
@@ -40,10 +42,9 @@ public:
         return std::nullopt;
     }
 
-    // `source.found` has own payments whose idempotency keys are unknown, as after a restore. Only
-    // the newest that resembles the order counts, and only while it has no record and no comment:
-    // the owner acknowledges it with a comment. The search also runs for a recorded key, because
-    // another device may have repeated that key's failed payment.
+    // Returns the newest payment that resembles the order, among those made on another device or
+    // before a restore (`source.found`). Returns null if a record or the user's comment explains
+    // it. A recorded key is searched too, as another device may have repeated its failed payment.
     [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const override {
         if (!order.has_named_key()) return nullptr;
         const PaymentFacts* newest = nullptr;
@@ -56,10 +57,10 @@ public:
         }
         if (newest == nullptr || !records_.label({LabelKind::payment, newest->id.bytes}).empty())
             return nullptr;
-        const auto is_its_key = [&](const auto& each) {
+        const auto names_newest = [&](const auto& each) {
             return each.second.receipt.payment == newest->id;
         };
-        return std::ranges::any_of(records_.orders, is_its_key) ? nullptr : newest;
+        return std::ranges::any_of(records_.orders, names_newest) ? nullptr : newest;
     }
 
     [[nodiscard]] Result<std::set<TransactionId>, SendError> attempts_at(
@@ -70,6 +71,7 @@ public:
         return attempts;
     }
 
+    // Only topics and order ids make these five hooks vary, and this network has neither.
     [[nodiscard]] bool serves_one_request(const Address& /*payee*/) const override { return true; }
     [[nodiscard]] bool is_distinct(const SendOrder& /*order*/) const override { return false; }
     [[nodiscard]] bool is_excluded(const PaymentFacts& /*failed*/,
@@ -82,20 +84,22 @@ public:
         return false;
     }
 
+    // Returns the payment's outputs: those of the order, and the change.
     [[nodiscard]] Result<Decided<std::vector<Output>>, SendError> lay_out(
         keys::CoinChoice& choice, SendOrder order, Random random) const override {
-        Decided<std::vector<Output>> laid{std::move(order.outputs)};
-        std::vector<Output>& outputs = laid.value;
+        Decided<std::vector<Output>> layout{std::move(order.outputs)};
+        std::vector<Output>& outputs = layout.value;
         if (order.meaning != keys::AmountMeaning::paid) outputs.front().amount = choice.paid;
-        if (choice.change == Amount{}) return laid;
-        laid.changes.issued = next_change_key();
-        if (!laid.changes.issued) return unexpected{SendError::no_key_for_change};
+        if (choice.change == Amount{}) return layout;
+        layout.changes.issued = next_change_key();
+        if (!layout.changes.issued) return unexpected{SendError::no_key_for_change};
         // A random position, so that the order does not reveal which output is change.
         Random place{random.next() + choice.change.value};
         const auto index = static_cast<std::ptrdiff_t>(place.below(outputs.size() + 1));
-        outputs.insert(outputs.begin() + index,
-                       {choice.change, public_key_hash(keyring_.public_key(*laid.changes.issued))});
-        return laid;
+        outputs.insert(
+            outputs.begin() + index,
+            {choice.change, public_key_hash(keyring_.public_key(*layout.changes.issued))});
+        return layout;
     }
 
     void record(const SendOrder& order, const Receipt& receipt,
@@ -125,17 +129,17 @@ private:
         return all;
     }
 
-    /// Returns a change key that was never handed out, if a wallet restored from the seed phrase
-    /// would find it. Otherwise it reuses the first key after the paid ones. Returns nothing if the
-    /// change branch, `keys().back()`, lacks that key.
+    /// Returns a fresh change key within the gap limit, so that a restored wallet finds it.
+    /// Otherwise it reuses the key after the last paid one, or returns nothing if that is missing.
     [[nodiscard]] std::optional<keys::KeyPath> next_change_key() const {
         constexpr auto branch = keys::KeyBranch::change;
-        const std::uint32_t paid = restorable_keys(branch);
+        const std::uint32_t paid_end = restorable_keys(branch);
         if (const auto fresh = keyring_.next_to_issue(branch);
-            fresh && fresh->index < paid + keyring_.gap_limit(branch))
+            fresh && fresh->index < paid_end + keyring_.gap_limit(branch))
             return *fresh;
-        if (paid == keyring_.keys().back().keys.size()) return std::nullopt;
-        return keys::KeyPath{branch, paid};
+        const std::size_t change_key_count = keyring_.keys().back().keys.size();
+        if (paid_end == change_key_count) return std::nullopt;
+        return keys::KeyPath{branch, paid_end};
     }
 };
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// A *failed* (lost or abandoned) payment may still be confirmed. So its repeat must *exclude* it:
-// no chain may be able to have both. A shared order id ensures that. Otherwise the repeat spends an
-// input of the failed payment or of a failed ancestor, or a coin that descends from a double spend
-// of one of them. `of_key` are the earlier payments with the order's idempotency key or order ids.
+// Chooses the coins for an order so that it is never paid twice. An earlier payment for the order
+// may have failed, and yet be confirmed later. So the new payment must *exclude* it: the two must
+// conflict. Either they share an order id, or the new one spends a coin that `exclusion_of` names.
+// `of_key` are the earlier attempts: the payments with the order's idempotency key or order ids.
 #include "wallet/books/orders.hpp"
 
 #include <algorithm>
@@ -21,9 +21,9 @@ bool pays_any(const PaymentFacts& payment, const std::set<PublicKeyHash>& owners
                                [&](const Output& paid) { return owners.contains(paid.owner); });
 }
 
-/// Returns whether a payment that has not failed spends a coin of `failed`, and `repeats` the
-/// order.
-bool has_rival_for(const SendOrder& order, const PaymentFacts& failed, const WalletBooks& books) {
+/// Returns whether a confirmed or waiting rival of `failed` seems to pay the order in its place.
+bool is_paid_by_rival(const SendOrder& order, const PaymentFacts& failed,
+                      const WalletBooks& books) {
     return std::ranges::any_of(failed.transaction.inputs, [&](const Input& input) {
         return std::ranges::any_of(
             books.graph().spenders(input.previous), [&](const PaymentFacts* rival) {
@@ -32,10 +32,10 @@ bool has_rival_for(const SendOrder& order, const PaymentFacts& failed, const Wal
     });
 }
 
-/// Returns the coins that exclude the failed payments which an order repeats: those in `of_key`,
-/// and those of the same amount to one of its payees. It fails if one of them has no such coin, and
-/// the chain has not excluded it for long enough. With `of_any_amount` it also adds coins, where
-/// there are any, against the other failed payments to these payees.
+/// Returns the coins that the new payment must spend to exclude the failed payments that it
+/// repeats: earlier attempts, and payments of the same amount to one of its payees. It fails if one
+/// of them has no such coin, unless a conflict with it is buried deeply enough in the chain.
+/// With `of_any_amount` it also excludes, where it can, other failed payments to these payees.
 Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
     const SendOrder& order, const WalletBooks& books, const OnceRule& rule,
     const std::set<TransactionId>& of_key, bool of_any_amount) {
@@ -43,47 +43,50 @@ Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
     for (const Output& output : order.outputs) payees.insert(output.owner);
     std::vector<keys::SpentCoin> coins;
     for (const PaymentFacts* failed : books.failed()) {
-        const bool has_key = of_key.contains(failed->id);
-        if (rule.is_excluded(*failed, has_key)) continue;
-        if (!has_key && !pays_any(*failed, payees)) continue;
-        const bool is_repeated = has_key || (repeats(order, *failed) && !rule.is_distinct(order));
+        const bool is_attempt = of_key.contains(failed->id);
+        if (rule.is_excluded(*failed, is_attempt)) continue;
+        if (!is_attempt && !pays_any(*failed, payees)) continue;
+        const bool is_repeated =
+            is_attempt || (repeats(order, *failed) && !rule.is_distinct(order));
         if (!is_repeated && !of_any_amount) continue;
         const Exclusion exclusion = exclusion_of(*failed, books);
         if (exclusion.coin) {
             if (std::ranges::count(coins, exclusion.coin->coin, &keys::SpentCoin::coin) == 0)
                 coins.push_back(*exclusion.coin);
-        } else if (is_repeated && exclusion.depth < final_confirmations &&
-                   (rule.source.state != WalletState::up_to_date ||
-                    books.weighed(exclusion.depth) < safe_confirmations)) {
-            return unexpected{SendError::cannot_exclude};
+            continue;
         }
+        if (!is_repeated) continue;
+        const bool is_conflict_buried = exclusion.depth >= final_confirmations ||
+                                        (rule.source.state == WalletState::up_to_date &&
+                                         books.weighed(exclusion.depth) >= safe_confirmations);
+        if (!is_conflict_buried) return unexpected{SendError::cannot_exclude};
     }
     return coins;
 }
 
-/// On a signed network, a forced handover can undo a block. The fees in its coinbase then vanish,
-/// with each payment that has spent them. So a plan that spends such a coin is made again, from
-/// pending change and the coins above the largest such coin. If that fails, the plan stays.
-keys::CoinChoice without_needless_fees(keys::CoinChoice plan, const SendOrder& order,
-                                       WalletBooks& books, Random& random) {
-    const auto is_fee = [&](const keys::SpentCoin& each) {
+/// Tries to replace a plan that spends a block's reward; if that fails, the plan stays. On a signed
+/// network a forced handover can undo the block, and with it each payment that spent its reward.
+keys::CoinChoice avoid_rewards(keys::CoinChoice plan, const SendOrder& order, WalletBooks& books,
+                               Random& random) {
+    const auto is_reward = [&](const keys::SpentCoin& each) {
         const Transaction& creator = books.graph().find(each.coin.transaction)->transaction;
         return creator.is_coinbase() && creator.lock_height > Height{0};
     };
-    if (std::ranges::none_of(plan.coins, is_fee)) return plan;
+    if (std::ranges::none_of(plan.coins, is_reward)) return plan;
     PaymentPlanner planner{books};
-    std::vector<keys::SpentCoin> others;
+    // The candidates are the coins that are larger than every reward, and the change in the pool.
+    std::vector<keys::SpentCoin> candidates;
     for (const keys::SpentCoin& coin : books.free_coins()) {
-        if (is_fee(coin)) break;
-        others.push_back(coin);
+        if (is_reward(coin)) break;
+        candidates.push_back(coin);
     }
     for (const keys::SpentCoin& coin : books.free_change())
-        if (books.ledger().holds(coin.coin.transaction)) others.push_back(coin);
-    std::ranges::stable_sort(others, std::greater{},
+        if (books.ledger().holds(coin.coin.transaction)) candidates.push_back(coin);
+    std::ranges::stable_sort(candidates, std::greater{},
                              [](const auto& each) { return each.output.amount; });
     std::vector<keys::SpentCoin> largest;
     Amount sum;
-    for (const keys::SpentCoin& coin : others) {
+    for (const keys::SpentCoin& coin : candidates) {
         if (sum.value >= plan.paid.value + plan.fee.value) break;
         largest.push_back(coin);
         add(sum, coin.output.amount);
@@ -123,9 +126,10 @@ bool repeats(const SendOrder& order, const PaymentFacts& payment) {
 PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books, const OnceRule& rule,
                                 const std::set<TransactionId>& of_key, const Random& random) {
     for (const PaymentFacts* failed : books.failed()) {
-        // An order that names its ids skips these checks: equal rows of two runs are two orders.
-        if (!of_key.contains(failed->id) || order.purpose_at(0).id) continue;
-        if (has_rival_for(order, *failed, books)) return unexpected{SendError::paid_by_rival};
+        if (!of_key.contains(failed->id)) continue;
+        // An order with explicit ids is recognised by those alone, and not by payee and amount.
+        if (order.purpose_at(0).id) continue;
+        if (is_paid_by_rival(order, *failed, books)) return unexpected{SendError::paid_by_rival};
         // A program retries an idempotency key blindly. So unless an order id excludes the lost
         // payment, the owner must abandon that payment first.
         if (!failed->is_abandoned && !rule.is_excluded(*failed, true))
@@ -145,8 +149,7 @@ PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books, cons
             plan = unexpected{SendError::chain_too_long};
         if (plan && required->empty() && books.are_blocks_final() &&
             order.meaning != keys::AmountMeaning::all)
-            return without_needless_fees(*std::move(plan), order, books, draws);
-
+            return avoid_rewards(*std::move(plan), order, books, draws);
         if (plan || required->empty() || !of_any_amount) return plan;
     }
 }

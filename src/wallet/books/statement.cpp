@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Makes a wallet's statement, which has a row for each amount paid or received, as a bank's does.
 #include "wallet/books/statement.hpp"
 
 #include <fmt/format.h>
@@ -25,7 +26,16 @@ std::string note_of_topic(const PaymentTopic& topic) {
     return is_kind(topic, TopicKind::cash_out) ? "Cash out" : "";
 }
 
-/// Completes the row of an output that others have paid.
+/// Returns the note of an outgoing row: the output's own note, or else the payment's `comment`, or
+/// else what the topic says.
+std::string outgoing_note(const OutPoint& output, const PaymentTopic& topic,
+                          const std::string& comment, const WalletRecords& records) {
+    if (std::string note = records.label(subject_of(output)); !note.empty()) return note;
+    if (!comment.empty()) return comment;
+    return is_kind(topic, TopicKind::refund) ? refund_note({}) : note_of_topic(topic);
+}
+
+/// Adds the payer to an incoming row. With a currency it also adds her name, and a default note.
 void add_payer(StatementRow& row, const PaymentFacts& payment, std::size_t output,
                const WalletBooks& books, const WalletRecords& records) {
     const Parameters& rules = books.ledger().parameters();
@@ -52,6 +62,7 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
                              const keys::Keyring& keyring, const WalletRecords& records) {
     const HistoryItem item = books.item_of(&payment).value();
     const bool is_outgoing = item.payment.kind == PaymentKind::ours;
+    const Parameters& rules = books.ledger().parameters();
     const StatementRow common{
         .payment = payment.id,
         .time = item.time,
@@ -68,19 +79,19 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         return row;
     };
     const std::vector<Output>& outputs = payment.transaction.outputs;
-    std::map<PublicKeyHash, std::size_t> rows_of_crumbs;  // by owner; also an entry's shared row
+    std::map<PublicKeyHash, std::size_t> shared_rows;  // the index in `rows`, by owner
     for (std::uint32_t i = 0; i < outputs.size(); ++i) {
         // An outgoing payment lists the outputs to others, and an incoming one those to the wallet.
-        // A reference only carries the topic or order id of an earlier output.
         if (is_reference(payment.transaction, i) || is_ours(outputs[i], keyring) == is_outgoing)
             continue;
         const Address address = address_paid_by(payment.transaction, i);
         const bool is_entry = is_outgoing && is_kind(address.topic, TopicKind::entry) &&
-                              address.owner == board_of(books.ledger().parameters().genesis_hash);
+                              address.owner == board_of(rules.genesis_hash);
+        // The outputs of a register's entry share one row, as do incoming crumbs to one owner.
         if (is_entry || (!is_outgoing && keys::is_crumb(outputs[i].amount))) {
-            const auto [known, is_new] = rows_of_crumbs.emplace(outputs[i].owner, rows.size());
+            const auto [shared, is_new] = shared_rows.emplace(outputs[i].owner, rows.size());
             if (!is_new) {
-                add(rows[known->second].amount, outputs[i].amount);
+                add(rows[shared->second].amount, outputs[i].amount);
                 continue;
             }
         }
@@ -91,22 +102,19 @@ WalletStatement statement_of(const PaymentFacts& payment, const WalletBooks& boo
         const std::string label = records.label_in(payment, record_key_of(address, keyring));
         if (is_outgoing) {
             row.name = label.empty() ? records.label({LabelKind::payee, payment.id.bytes}) : label;
-            // A name from a file of 0.4.0 may really be a note, so a topic must confirm it.
-            if (!books.ledger().parameters().currency || is_kind(address.topic, TopicKind::voucher))
+            row.note = outgoing_note({payment.id, i}, address.topic, common.note, records);
+            if (is_entry) row.note = entry_note;
+            // Release 0.4.0 stored voucher names as notes, so a note may be mistaken for one.
+            if (!rules.currency || is_kind(address.topic, TopicKind::voucher))
                 row.voucher_name = records.voucher_name({payment.id, i});
         }
-        const std::string note = is_outgoing ? records.label(subject_of({payment.id, i})) : label;
-        if (!note.empty() || is_entry) row.note = is_entry ? entry_note : note;
-        if (is_outgoing && row.note.empty())
-            row.note = is_kind(address.topic, TopicKind::refund) ? refund_note({})
-                                                                 : note_of_topic(address.topic);
+        if (!is_outgoing && !label.empty()) row.note = label;
         if (item.payment.kind == PaymentKind::others) add_payer(row, payment, i, books, records);
     }
-    // These rows have no output: the wallet's part of a joint payment, and a payment to itself.
-    if (!is_outgoing && item.payment.sent > Amount{}) add_row(item.payment.sent, true);
-    if (rows.empty()) add_row(Amount{}, false);
-    if (is_outgoing && common.is_counted && !books.ledger().parameters().currency)
-        rows.front().fee = item.payment.fee;  // a network with a currency has no fees
+    const bool is_joint_payment = !is_outgoing && item.payment.sent > Amount{};
+    if (is_joint_payment) add_row(item.payment.sent, true);  // the wallet's contribution
+    if (rows.empty()) add_row(Amount{}, false);              // the wallet has paid itself
+    if (is_outgoing && common.is_counted && !rules.currency) rows.front().fee = item.payment.fee;
     return rows;
 }
 

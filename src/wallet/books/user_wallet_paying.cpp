@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Whether and how an order is paid.
+// Decides whether and how an order is paid. `pay` first looks for an earlier payment of the order
+// (`made_before`). If there is none, it checks the order, chooses coins (`quote`), and signs.
+// An order that pays a one-time request has the request's full amount in `requested`, else 0.
 #include <algorithm>
 
 #include "core/crypto/hash.hpp"
@@ -26,8 +28,9 @@ bool UserWallet::counts_earlier_payments(const SendOrder& order) const {
     return order.requested > Amount{} && once_->serves_one_request(order.payee_at(0));
 }
 
-/// Until a request is paid in full, its order gets the first instalment number whose order id is
-/// unused. Two devices that pay at once get the same id, so the ledger confirms only one payment.
+/// A request can be paid in numbered instalments, each with its own order id. Unless the request is
+/// paid in full, this gives the order the first unused number. Two devices that pay at once get the
+/// same id, so the ledger confirms only one payment.
 SendOrder UserWallet::as_next_instalment(SendOrder order) const {
     if (order.requested == Amount{} || !order.payee_at(0).has_topic() ||
         paid_to(order.payee_at(0)).sum >= order.requested)
@@ -37,16 +40,18 @@ SendOrder UserWallet::as_next_instalment(SendOrder order) const {
     return order;
 }
 
-// If OnceRule finds no payment, but the order's request is paid in full, the newest payment to the
-// request is returned. If a different order has used the request's id (`request_is_paid`), that
-// happens only if this order's amount equals that payment, or the sum of all payments.
 Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrder& order) const {
     auto known = once_->made_before(as_next_instalment(order));
-    if (known ? known->has_value() : known.error() != SendError::request_is_paid) return known;
+    const bool is_unpaid = known && !known->has_value();
+    const bool is_paid_by_other_order = !known && known.error() == SendError::request_is_paid;
+    if (!is_unpaid && !is_paid_by_other_order) return known;
+    // If the order's request is paid in full, its newest payment counts as this order's payment.
+    // If another order has used the request's id, the amounts must match, too.
     if (counts_earlier_payments(order)) {
         const auto [sum, newest] = paid_to(order.payee_at(0));
         const Amount amount = order.outputs.front().amount;
-        if (newest && sum >= order.requested && (known || sum == amount || newest->paid == amount))
+        const bool is_paid_in_full = newest && sum >= order.requested;
+        if (is_paid_in_full && (is_unpaid || sum == amount || newest->paid == amount))
             return newest;
     }
     if (may_have_paid(order) != nullptr) return unexpected{SendError::may_be_paid};
@@ -65,9 +70,10 @@ bool UserWallet::has_paid(const PublicKeyHash& owner) const {
 
 UserWallet::PaidTo UserWallet::paid_to(const Address& payee, std::optional<Amount> only) const {
     PaidTo paid;
-    // Of waiting payments that conflict, also through ancestors, only one can be confirmed.
+    // Of waiting payments that conflict, also through ancestors, only one can be confirmed. So a
+    // payment counts only if it can reserve its coins and order ids in `spenders`.
     std::map<OutPoint, const PaymentFacts*> spenders;
-    const auto claims_coins = [&](const PaymentFacts* payment) {
+    const auto try_reserve_claims = [&](const PaymentFacts* payment) {
         if (books_.status_of(payment) == PaymentStatus::confirmed) return true;
         decltype(spenders) needed;
         for (const PaymentFacts* each : books_.with_ancestors({payment})) {
@@ -80,7 +86,7 @@ UserWallet::PaidTo UserWallet::paid_to(const Address& payee, std::optional<Amoun
         spenders.merge(needed);
         return true;
     };
-    const auto outputs_in = [&](const PaymentFacts* payment) {
+    const auto outputs_to_payee = [&](const PaymentFacts* payment) {
         std::vector<std::size_t> places;
         for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
             const Output& output = payment->transaction.outputs[i];
@@ -94,17 +100,18 @@ UserWallet::PaidTo UserWallet::paid_to(const Address& payee, std::optional<Amoun
     };
     std::vector<WalletBooks::Payment> payments;
     for (const PaymentFacts* payment : books_.own_payments())
-        if (!outputs_in(payment).empty()) payments.push_back(payment);
+        if (!outputs_to_payee(payment).empty()) payments.push_back(payment);
     books_.sort_newest_first(payments);
     for (const PaymentFacts* payment : payments) {
-        if (has_failed(books_.status_of(payment)) || !claims_coins(payment)) continue;
-        for (const std::size_t at : outputs_in(payment)) {
+        if (has_failed(books_.status_of(payment)) || !try_reserve_claims(payment)) continue;
+        for (const std::size_t at : outputs_to_payee(payment)) {
             const Amount amount = payment->transaction.outputs[at].amount;
             const std::vector<OrderId> ids = ids_after(payment->transaction, at);
-            const Amount back =
-                ids.empty() ? Amount{}
-                            : books_.received_by(address_for(refund_topic(ids.front())), 1, false);
-            add(paid.sum, checked_subtract(amount, back).value_or(Amount{}));
+            Amount refunded;
+            if (!ids.empty())
+                refunded = books_.received_by(address_for(refund_topic(ids.front())),
+                                              /*confirmations=*/1, /*with_immature=*/false);
+            add(paid.sum, checked_subtract(amount, refunded).value_or(Amount{}));
             if (!paid.newest)
                 paid.newest = {payment->id, amount, books_.item_of(payment)->payment.fee};
         }
@@ -127,7 +134,8 @@ Amount UserWallet::spent_after(std::int64_t time) const {
 
 std::optional<UserWallet::EarlierPayment> UserWallet::paid_before(SendOrder order,
                                                                   bool may_repeat) const {
-    const bool is_single_request = std::exchange(order.requested, {}) > Amount{};
+    const bool is_single_request = order.requested > Amount{};
+    order.requested = {};  // so that `made_before` ignores other orders' payments to the request
     if (const auto own = made_before(order).value_or(std::nullopt))
         return EarlierPayment{.receipt = *own, .is_of_order = true};
     if (may_repeat) return std::nullopt;
@@ -138,15 +146,16 @@ std::optional<UserWallet::EarlierPayment> UserWallet::paid_before(SendOrder orde
     return EarlierPayment{.receipt = *other, .is_of_order = false};
 }
 
-// The same order in the same state gives the same coins, so the fee that was shown is the one paid.
-// Nobody has seen a key beyond the gap limit, so observers cannot repeat the choice.
+// Seeds coin selection. The same order in the same state gets the same coins, so the quoted fee is
+// the one paid. The seed includes a change key beyond the gap limit, which nobody else has seen, so
+// observers cannot repeat the selection.
 Random UserWallet::random_for(const SendOrder& order) const {
     const keys::BranchKeys& change = keyring_.keys().back();
-    const std::size_t hidden =
+    const std::size_t unseen_index =
         std::max(change.used, change.issued) + keyring_.gap_limit(keys::KeyBranch::change);
     Sha256 hasher;
     if (!change.keys.empty())
-        hasher.update(change.keys[std::min(hidden, change.keys.size() - 1)].view());
+        hasher.update(change.keys[std::min(unseen_index, change.keys.size() - 1)].view());
     const Hash256 hash = hasher.update(digest_of(order).view()).finish();
     return Random{Decoder{hash.view()}.u64("seed") + books_.free_coins().sum().value};
 }
@@ -174,21 +183,22 @@ PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     const SendOrder numbered = as_next_instalment(order);
     const auto attempts = once_->attempts_at(numbered);
     if (!attempts) return unexpected{attempts.error()};
-    std::optional<Amount> rest;
+    std::optional<Amount> still_owed;
     if (counts_earlier_payments(order)) {
         const Amount paid = paid_to(order.payee_at(0)).sum;
         if (paid >= order.requested) return unexpected{SendError::above_request};
-        if (paid > Amount{}) rest = Amount{order.requested.value - paid.value};
+        if (paid > Amount{}) still_owed = Amount{order.requested.value - paid.value};
     }
     // Refuse to repeat an abandoned payment that a mempool holds again (`revived`): both could be
     // confirmed. An order that names its id is exempt, as the ledger confirms that id only once.
     const auto is_repeated = [&](const PaymentFacts* payment) {
-        return concerns({}, payment->spent, keyring_) && repeats(order, *payment);
+        const bool spends_own_coins = concerns({}, payment->spent, keyring_);
+        return spends_own_coins && repeats(order, *payment);
     };
     if (!order.purpose_at(0).id && std::ranges::any_of(books_.revived(), is_repeated))
         return unexpected{SendError::cannot_exclude};
     auto plan = plan_order(numbered, books_, *once_, *attempts, random_for(order));
-    if (plan && rest && plan->paid > *rest) return unexpected{SendError::above_request};
+    if (plan && still_owed && plan->paid > *still_owed) return unexpected{SendError::above_request};
     const auto is_dust = [&](const Output& output) {
         return (order.meaning == keys::AmountMeaning::paid ? output.amount : plan->paid) <
                source_.dust_limit;
@@ -204,7 +214,8 @@ UserWallet::Payment UserWallet::pay(const SendOrder& order) const {
     return sign(quote(order), order);
 }
 
-// Also stores the waiting ancestors, which another device may have made. None stays abandoned.
+// The waiting ancestors are stored, too, because another device may have made them. An abandoned
+// ancestor is offered to mempools again.
 ChangeSet UserWallet::keep(const Transaction& payment, std::vector<Output> spent) const {
     std::vector<WalletBooks::Payment> parents;
     for (const Input& input : payment.inputs) {
@@ -222,26 +233,28 @@ ChangeSet UserWallet::keep(const Transaction& payment, std::vector<Output> spent
 
 Result<ChangeSet> UserWallet::abandon(const TransactionId& payment) const {
     const auto refusal = [](std::string_view why) { return unexpected{input_error(phrase(why))}; };
-    const PaymentFacts* const first = books_.graph().find(payment);
-    if (!books_.item_of(first)) return refusal(phrase_id("the wallet has no payment of this id"));
-    const PaymentStatus status = books_.status_of(first);
-    if (status == PaymentStatus::confirmed || first->transaction.is_coinbase())
+    const PaymentFacts* const facts = books_.graph().find(payment);
+    if (!books_.item_of(facts)) return refusal(phrase_id("the wallet has no payment of this id"));
+    const PaymentStatus status = books_.status_of(facts);
+    if (status == PaymentStatus::confirmed || facts->transaction.is_coinbase())
         return refusal(phrase_id("the payment is confirmed, or a reward: it cannot be abandoned"));
     if (status == PaymentStatus::abandoned)
         return refusal(phrase_id("the payment was abandoned already"));
     if (has_unread_blocks(source_.state)) return refusal(to_text(SendError::scanning));
-    if (source_.is_on_its_way(*first)) {
+    if (source_.is_on_its_way(*facts)) {
         return refusal(phrase_id(
             "the payment waits for a block in a mempool, so it cannot be abandoned for two weeks; "
             "speed it up with 'bezant wallet bump' or bumppayment"));
     }
-    // A repeat of this payment need not conflict with it once one of its coins has long been gone
-    // (exclusion_of). Nothing tells since when a coin is missing, so that time counts from now.
+    // A repeat must conflict with this payment, unless one of its coins has been missing for many
+    // blocks, counted from `seen_height` (exclusion.hpp). The wallet does not know since when a
+    // coin is missing, so the count starts now.
     const bool lacks_coin =
         status == PaymentStatus::waiting &&
-        !std::ranges::all_of(first->transaction.inputs,
+        !std::ranges::all_of(facts->transaction.inputs,
                              [&](const Input& input) { return books_.exists(input.previous); });
-    ChangeSet changes{.payments = {*first}};
+    // Abandon the payment and, breadth first, all its descendants.
+    ChangeSet changes{.payments = {*facts}};
     std::set<TransactionId> listed{payment};
     for (std::size_t next = 0; next < changes.payments.size(); ++next) {
         changes.payments[next].is_abandoned = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which address a payer gets, and what has become of requests for money. A *single* request is to
-// be paid once, and a *standing* one many times. With a currency, topics tell requests apart.
+// Hands out addresses, makes requests for money, and reports how far each is paid. A *single*
+// request is to be paid once, and a *standing* one many times. Without a currency, each request
+// takes the next receiving key. With one, all share the lasting key, and differ in their topics.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -25,8 +26,8 @@ RequestState state_of(const RequestReport& report, Amount smallest) {
                                                            : RequestState::paid_more_than_once;
 }
 
-/// Adds the unconfirmed payments, newest first: those that count as money, and the *undone* ones,
-/// whose block has left the chain and which no mempool holds.
+/// Adds the unconfirmed payments to the reports, newest first. It includes those in a mempool, the
+/// wallet's own without a rival, and those whose block has left the chain (`is_undone`).
 void add_waiting(std::vector<RequestReport>& reports, const WalletBooks& books) {
     std::map<PublicKeyHash, RequestReport*> by_key;
     for (RequestReport& report : reports) by_key[report.address().key()] = &report;
@@ -45,7 +46,7 @@ void add_waiting(std::vector<RequestReport>& reports, const WalletBooks& books) 
     }
 }
 
-/// Returns how much the wallet has given back of what a payment has paid to a single request.
+/// Returns how much of this income the wallet has refunded; 0 for a standing request.
 Amount refunded_of(const Income& income, const RequestReport& report, const WalletBooks& books) {
     Amount sum;
     const Transaction& payment = income.payment->transaction;
@@ -71,7 +72,7 @@ void add_confirmed(RequestReport& report, const WalletBooks& books,
 }
 
 /// Returns a known request, and reopens it if it was withdrawn.
-Decided<RequestReport> in_force(RequestReport report) {
+Decided<RequestReport> reused(RequestReport report) {
     ChangeSet changes;
     if (report.state == RequestState::withdrawn) {
         changes.records.set_fact(FactKind::withdrawn, report.address().key().bytes, "");
@@ -97,15 +98,15 @@ PublicKeyHash UserWallet::address_at(std::uint32_t index) const {
     return public_key_hash(keyring_.public_key({keys::KeyBranch::receiving, index}));
 }
 
-/// An older wallet's requests may exceed its gap limit, because a restore uses the larger default.
+/// Returns how many unpaid addresses in a row may be handed out. A wallet with the old, small gap
+/// limit may use today's default for requests, because a restore searches that far.
 std::uint32_t UserWallet::gap_for(AddressUse use) const {
-    const bool is_older = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
-    return is_older ? keys::gap_limit_default : keyring_.gap_limit();
+    const bool uses_default = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
+    return uses_default ? keys::gap_limit_default : keyring_.gap_limit();
 }
 
-// If the last address has no request and no label, another device, or this one before a restore,
-// may have handed out both it and the next ones, so a request skips ahead. A server can invent
-// waiting payments, so an address that one pays is skipped, but not all addresses below it.
+/// Returns the index of the next receiving key. A key with an unconfirmed payment is skipped, but
+/// does not use up the keys before it, because a server can invent such a payment.
 std::uint32_t UserWallet::next_index(AddressUse use) const {
     const keys::BranchKeys& known = keyring_.keys().front();
     std::set<PublicKeyHash> paid;
@@ -115,13 +116,16 @@ std::uint32_t UserWallet::next_index(AddressUse use) const {
         while (first < known.keys.size() && paid.contains(address_at(first))) ++first;
         return first;
     };
-    std::uint32_t index = unpaid_from(std::max(known.used, known.issued));
+    const std::uint32_t index = unpaid_from(std::max(known.used, known.issued));
+    if (use != AddressUse::one_payer || index == 0) return index;
+    const PublicKeyHash previous = address_at(index - 1);
+    if (records_.requests.contains(previous) ||
+        !records_.label({LabelKind::address, previous.bytes}).empty())
+        return index;
+    // This device has no record of the previous address. Another device, or this one before a
+    // restore, may have handed out that and the next ones. So skip ahead, up to half of the gap.
     const std::uint32_t skip = addresses_to_skip(keyring_.gap_limit());
-    if (use == AddressUse::one_payer && index > 0 &&
-        !records_.requests.contains(address_at(index - 1)) &&
-        records_.label({LabelKind::address, address_at(index - 1).bytes}).empty())
-        index = unpaid_from(std::max(index, std::min(index + skip, known.used + gap_for(use) / 2)));
-    return index;
+    return unpaid_from(std::max(index, std::min(index + skip, known.used + gap_for(use) / 2)));
 }
 
 Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse use) const {
@@ -159,13 +163,13 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
             input_error(phrase(to_text(SendError::dust)),
                         phrase("ask for at least {amount} BZT", {{"amount", source_.dust_limit}}))};
     // Reuse an equal standing request or, if allowed, the newest single one while it is unpaid.
-    const bool is_named = !terms.key.empty() && !terms.key.starts_with(random_key_prefix);
-    if (terms.is_standing || (terms.may_repeat_last && !is_named)) {
+    const bool has_chosen_key = !terms.key.empty() && !terms.key.starts_with(random_key_prefix);
+    if (terms.is_standing || (terms.may_repeat_last && !has_chosen_key)) {
         for (RequestReport& each : requests(terms.is_standing ? 0 : 1)) {
-            if (each.request.is_standing == terms.is_standing &&
-                each.request.amount == terms.amount && each.note == terms.note &&
-                (terms.is_standing || (each.payments.empty() && each.state == RequestState::open)))
-                return in_force(std::move(each));
+            const bool is_equal = each.request.is_standing == terms.is_standing &&
+                                  each.request.amount == terms.amount && each.note == terms.note;
+            const bool is_unpaid = each.payments.empty() && each.state == RequestState::open;
+            if (is_equal && (terms.is_standing || is_unpaid)) return reused(std::move(each));
             if (!terms.is_standing) break;
         }
     }
@@ -185,8 +189,8 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
     return Decided<RequestReport>{made, std::move(changes)};
 }
 
-/// Another device, or this one before it was restored, may have made the same request. So all
-/// payments with its topic count, and it is as old as the first of them.
+/// Makes a request on a network with a currency. Another device, or this one before a restore, may
+/// have made it already. So earlier payments with its topic count, and it is dated by the first.
 Result<Decided<RequestReport>> UserWallet::request_by_topic(const RequestTerms& terms) const {
     CHECK(terms.is_standing || !terms.key.empty(), "the caller has named or drawn a key");
     const Address address =
@@ -209,7 +213,7 @@ Result<Decided<RequestReport>> UserWallet::request_by_topic(const RequestTerms& 
     return Decided<RequestReport>{afterwards.reports_on({&key, 1}).front(), changes};
 }
 
-/// The keys are those of requests in the records.
+/// Reports on these requests. `keys` are map keys of `records_.requests`, not public keys.
 std::vector<RequestReport> UserWallet::reports_on(std::span<const PublicKeyHash> keys) const {
     std::vector<RequestReport> reports;
     for (const PublicKeyHash& key : keys) {
@@ -269,13 +273,14 @@ std::string note_of_dues(std::string_view title, std::string_view run, std::stri
     return fmt::format("{}{}{}: {}", title, run.empty() ? "" : ", ", run, member);
 }
 
-// The title may become public. An edited note could have a name anywhere, so it yields "Dues".
+// Recovers the title from a note that `note_of_dues` has made. The title may become public, so an
+// edited note, which could have the member's name anywhere, gives only "Dues".
 std::string title_of_dues(const RequestReport& request) {
     constexpr std::size_t public_bytes_max = 200;
     const std::string ending = note_of_dues({}, request.run, request.member);
-    const bool is_as_made = request.note.ends_with(ending) &&
-                            request.note.size() <= public_bytes_max && is_one_line(request.note);
-    return is_as_made ? request.note.substr(0, request.note.size() - ending.size()) : "Dues";
+    const bool is_unedited = request.note.ends_with(ending) &&
+                             request.note.size() <= public_bytes_max && is_one_line(request.note);
+    return is_unedited ? request.note.substr(0, request.note.size() - ending.size()) : "Dues";
 }
 
 }  // namespace bezant

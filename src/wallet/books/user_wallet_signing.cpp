@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// From chosen coins to a signed payment.
+// Turns a plan, which has the chosen coins, into a payment. `draw_up` builds it unsigned, and
+// `signed_changes` signs it. `sign` adds the order's records; `prepare` is for signing elsewhere.
 #include <algorithm>
 #include <utility>
 
@@ -13,8 +14,8 @@ UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
     if (!keyring_.is_unlocked()) return unexpected{SendError::locked};
     if (has_unread_blocks(source_.state)) return unexpected{SendError::scanning};
     if (!plan) return unexpected{plan.error()};
-    auto made = !order.outputs.empty() && once_->needs_sweep(*plan) ? swept_changes(*plan, order)
-                                                                    : signed_changes(*plan, order);
+    const bool needs_sweep = !order.outputs.empty() && once_->needs_sweep(*plan);
+    auto made = needs_sweep ? swept_changes(*plan, order) : signed_changes(*plan, order);
     if (!made) return unexpected{made.error()};
     ChangeSet changes = *std::move(made);
     const Receipt receipt{.payment = changes.made->id, .paid = plan->paid, .fee = plan->fee};
@@ -25,12 +26,12 @@ UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
         changes.records.labels[{LabelKind::payee, receipt.payment.bytes}] = order.payee;
     if (!order.run.empty())
         changes.records.set_fact(FactKind::run_of_payment, receipt.payment.bytes, order.run);
-    // The outputs are those of the order, with change and references somewhere among them.
-    for (std::uint32_t at = 0, row = 0; row < order.notes.size(); ++at) {
-        if (changes.made->transaction.outputs.at(at) != order.outputs[row]) continue;
-        changes.records.describe({receipt.payment, at}, order.notes[row],
-                                 order.purpose_at(row).voucher_name);
-        ++row;
+    // Stores each payee's note under her output's index, skipping change and references.
+    for (std::uint32_t output = 0, payee = 0; payee < order.notes.size(); ++output) {
+        if (changes.made->transaction.outputs.at(output) != order.outputs[payee]) continue;
+        changes.records.describe({receipt.payment, output}, order.notes[payee],
+                                 order.purpose_at(payee).voucher_name);
+        ++payee;
     }
     return Decided<Receipt>{receipt, std::move(changes)};
 }
@@ -46,12 +47,14 @@ Result<ChangeSet, SendError> UserWallet::signed_changes(const keys::CoinChoice& 
     return changes;
 }
 
-/// The ledger keeps order ids apart by the key of the first input, so that must be the lasting key.
+/// An order id is unique per payer, who owns the first input. So that must be the lasting key.
 /// When that key owns no chosen coin, this signs two payments: a *sweep* moves the coins to it,
 /// and the second pays the order. If only the sweep is confirmed, the wallet has lost nothing.
 Result<ChangeSet, SendError> UserWallet::swept_changes(keys::CoinChoice choice,
                                                        const SendOrder& order) const {
-    auto changes = signed_changes({choice.coins, {}, {}, choice.sum()}, {});
+    const keys::CoinChoice all_as_change{
+        .coins = choice.coins, .paid = {}, .fee = {}, .change = choice.sum()};
+    auto changes = signed_changes(all_as_change, SendOrder{});
     if (!changes) return changes;
     const PaymentFacts sweep = changes->made.value();
     choice.coins = {{sweep.coin_at(0), sweep.transaction.outputs.front()}};
@@ -66,7 +69,8 @@ Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::prepare(
     const SendOrder& order) const {
     const auto plan = quote(order);
     if (!plan) return unexpected{plan.error()};
-    // Only one payment can be prepared, so if a sweep is needed, the order must be that sweep.
+    // This returns only one payment. If a sweep is needed, the order must itself be that sweep: a
+    // payment to the lasting key's address without a topic.
     if (once_->needs_sweep(*plan) && order.payee_at(0) != address_for({}))
         return unexpected{SendError::needs_sweep};
     return draw_up(*plan, order);

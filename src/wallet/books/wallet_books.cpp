@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of WalletBooks that follows the chain: confirmed payments, their coins and their sums.
-// To *file* a payment is to update all that depends on its block. To *judge* an unconfirmed one is
-// to cache its status, the *verdict*. A coin is *reserved* while a waiting payment spends it.
+// `start_over` builds these caches from all payments, and `file` updates them for one payment.
+// wallet_books_unconfirmed.cpp caches the status (verdict) of the unconfirmed payments.
+// Each unspent coin is free, immature, or reserved by a waiting payment that spends it.
 #include "wallet/books/wallet_books.hpp"
 
 #include <algorithm>
@@ -17,15 +18,15 @@ namespace {
 /// largest amount first, and then by transaction id.
 struct FreeCoin {
     std::uint64_t inverted_amount = 0;
-    std::uint32_t start_of_id = 0;
-    std::uint32_t at = 0;  ///< among the outputs of the creator
+    std::uint32_t id_prefix = 0;
+    std::uint32_t output = 0;  ///< its index in the creator's outputs
     const PaymentFacts* creator = nullptr;
 };
 
-std::uint32_t start_of(const TransactionId& id) {
-    std::uint32_t start = 0;
-    for (const Byte byte : id.view().first(sizeof start)) start = start << 8U | byte;
-    return start;
+std::uint32_t prefix_of(const TransactionId& id) {
+    std::uint32_t prefix = 0;
+    for (const Byte byte : id.view().first(sizeof prefix)) prefix = prefix << 8U | byte;
+    return prefix;
 }
 
 /// Inserts the coins in sorted order, and prefetches their transactions. That saves a fifth of the
@@ -33,7 +34,7 @@ std::uint32_t start_of(const TransactionId& id) {
 void insert_all(std::vector<FreeCoin>& found, keys::CoinsByAmount& coins) {
     constexpr std::size_t ahead = 8;
     std::ranges::sort(found, {}, [](const FreeCoin& coin) {
-        return std::pair{coin.inverted_amount, coin.start_of_id};
+        return std::pair{coin.inverted_amount, coin.id_prefix};
     });
     coins.reserve(found.size());
     for (std::size_t i = 0; i < found.size(); ++i) {
@@ -42,7 +43,8 @@ void insert_all(std::vector<FreeCoin>& found, keys::CoinsByAmount& coins) {
             prefetch(found[i + ahead].creator->transaction.outputs.data(), sizeof(Output));
         }
         const FreeCoin& coin = found[i];
-        coins.insert({coin.creator->coin_at(coin.at), coin.creator->transaction.outputs[coin.at]});
+        coins.insert(
+            {coin.creator->coin_at(coin.output), coin.creator->transaction.outputs[coin.output]});
     }
 }
 
@@ -62,8 +64,9 @@ WalletBooks::WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring
 void WalletBooks::note(Payment payment, bool is_new) {
     if (is_new) unconfirmed_.insert(payment);
     file(payment);
-    if (!is_new || !payment->sightings.empty() || are_verdicts_stale_ || !judge_alone(payment))
-        are_verdicts_stale_ = true;
+    // A new unconfirmed payment may get its verdict alone. Otherwise `update` recomputes them all.
+    const bool may_judge_alone = is_new && payment->sightings.empty() && !are_verdicts_stale_;
+    if (!may_judge_alone || !judge_alone(payment)) are_verdicts_stale_ = true;
 }
 
 void WalletBooks::forget_unconfirmed() {
@@ -92,10 +95,10 @@ void WalletBooks::update(bool is_behind) {
         mark_changed({});
     }
     const bool was_behind = std::exchange(is_behind_, is_behind);
-    // `revived_` has the abandoned payments that wait again, but only while a mempool holds them.
-    const bool are_revived_held =
+    // An abandoned payment counts as waiting (is revived) only while a mempool holds it.
+    const bool are_revived_in_mempool =
         std::ranges::all_of(revived_, [&](Payment payment) { return is_held(payment); });
-    if (are_verdicts_stale_ || was_behind != is_behind || !are_revived_held) judge_all();
+    if (are_verdicts_stale_ || was_behind != is_behind || !are_revived_in_mempool) judge_all();
 }
 
 /// Reads the whole graph again. The sets of coins are not cleared: keys are only added, so each
@@ -120,29 +123,29 @@ void WalletBooks::start_over() {
         const std::vector<Output>& outputs = payment->transaction.outputs;
         for (std::uint32_t i = 0; i < outputs.size(); ++i)
             if (enter_coin(payment->coin_at(i), outputs[i], *block))
-                found.push_back({~outputs[i].amount.value, start_of(payment->id), i, payment});
+                found.push_back({~outputs[i].amount.value, prefix_of(payment->id), i, payment});
     }
     insert_all(found, free_);
     are_verdicts_stale_ = true;
 }
 
-/// Returns whether a key that was added since the last call may occur in a known transaction. The
-/// books have then taken its coins for other people's.
+/// Returns whether a key that was added since the last call may occur in a known transaction. If
+/// so, the books have counted its coins as other people's, and must be rebuilt.
 bool WalletBooks::has_keys_of_known_owners() {
-    bool has_one = false;
+    bool has_match = false;
     for (std::size_t branch = 0; branch < key_counts_.size(); ++branch) {
         const std::vector<PublicKey>& all = keyring_.keys()[branch].keys;
         const std::size_t first = std::exchange(key_counts_[branch], all.size());
         if (other_owners_.empty() && other_pending_owners_.empty()) continue;
-        for (std::size_t i = first; i < all.size() && !has_one; ++i) {
+        for (std::size_t i = first; i < all.size() && !has_match; ++i) {
             const std::size_t owner = DigestHasher{}(public_key_hash(all[i]));
-            has_one = other_owners_.contains(owner) || other_pending_owners_.contains(owner);
+            has_match = other_owners_.contains(owner) || other_pending_owners_.contains(owner);
         }
     }
-    return has_one;
+    return has_match;
 }
 
-/// Follows the chain to a new tip. It files the payments above the fork again, and the rewards
+/// Follows the chain to a new tip. It updates the payments above the fork, and the coinbases
 /// (position 0) whose maturity has changed.
 void WalletBooks::move_to(BlockIndex tip) {
     const Height immature_before = first_immature();
@@ -158,16 +161,17 @@ void WalletBooks::move_to(BlockIndex tip) {
     are_verdicts_stale_ = true;
 }
 
-/// Brings all that depends on a payment's block up to date.
+/// Updates the sums and coins of a payment that is new, or may have entered or left the chain.
 void WalletBooks::file(Payment payment) {
     changed_.insert(payment);
     const bool was_confirmed = unconfirmed_.erase(payment) + lost_rewards_.erase(payment) == 0;
     const Sighting* const block = on_chain(payment);
-    if (block == nullptr) unconfirmed_.insert(payment);
+    const bool is_confirmed = block != nullptr;
+    if (!is_confirmed) unconfirmed_.insert(payment);
     note_owners(payment);
-    if ((block != nullptr) != was_confirmed) count(payment, !was_confirmed);
+    if (is_confirmed != was_confirmed) count(payment, is_confirmed);
     if (incomes_ && was_confirmed) incomes_->remove(*payment);
-    if (incomes_ && block != nullptr) index_incomes(payment, *block);
+    if (incomes_ && is_confirmed) index_incomes(payment, *block);
     for (std::size_t i = 0; i < payment->spent.size(); ++i)
         if (spends_ours(payment->spent[i], keyring_))
             update_coin(payment->transaction.inputs[i].previous);
@@ -175,8 +179,8 @@ void WalletBooks::file(Payment payment) {
         if (is_ours(payment->transaction.outputs[i], keyring_)) update_coin(payment->coin_at(i));
 }
 
-/// Remembers a payment's foreign owners. If it spends the wallet's coins, lists it as an own one,
-/// and notes if it may be an entry, or fund vouchers (a topic or a fixed amount marks those).
+/// Remembers the other people's owners in a payment, for `has_keys_of_known_owners`. Also indexes
+/// the wallet's own payments, and among them those that may fund vouchers or be register entries.
 void WalletBooks::note_owners(Payment payment) {
     for (const auto* outputs : {&payment->spent, &payment->transaction.outputs}) {
         for (const Output& output : *outputs) {
@@ -190,15 +194,17 @@ void WalletBooks::note_owners(Payment payment) {
             }
         }
     }
-    if (!concerns({}, payment->spent, keyring_)) return;
+    const bool spends_own_coins = concerns({}, payment->spent, keyring_);
+    if (!spends_own_coins) return;
     own_payments_.insert(payment);
     const Transaction& own = payment->transaction;
-    if (!own.outputs.empty() &&
-        (std::ranges::count(own.outputs, voucher_salt_amount, &Output::amount) > 0 ||
-         is_kind(address_paid_by(own, 0).topic, TopicKind::voucher)))
-        voucher_payments_.insert(payment);
-    if (!own.outputs.empty() && is_kind(address_paid_by(own, 0).topic, TopicKind::entry))
-        entry_payments_.insert(payment);
+    if (own.outputs.empty()) return;
+    const PaymentTopic topic = address_paid_by(own, 0).topic;
+    // A network without a currency has no topics, so there a fixed amount marks a voucher.
+    const bool has_voucher_amount =
+        std::ranges::count(own.outputs, voucher_salt_amount, &Output::amount) > 0;
+    if (has_voucher_amount || is_kind(topic, TopicKind::voucher)) voucher_payments_.insert(payment);
+    if (is_kind(topic, TopicKind::entry)) entry_payments_.insert(payment);
 }
 
 bool WalletBooks::is_change(Payment payment, std::size_t output) const {
@@ -223,7 +229,8 @@ void WalletBooks::index_incomes(Payment payment, const Sighting& block) const {
             incomes_->add(*payment, block, *address, payment->transaction.outputs[i].amount);
 }
 
-/// Adds a payment's outputs to what their addresses received, or subtracts them.
+/// Adds a confirmed payment's outputs to what their addresses received, or subtracts those of one
+/// that has left the chain. It also tracks which keys are paid, for `restorable_keys`.
 void WalletBooks::count(Payment payment, bool is_confirmed) {
     for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
         const auto address = income_at(payment, i);
@@ -241,6 +248,8 @@ void WalletBooks::count(Payment payment, bool is_confirmed) {
     }
 }
 
+// Walks the paid keys as a restored wallet would, until a gap reaches the limit. It resumes at the
+// last result, which `restorable_` caches.
 std::uint32_t WalletBooks::restorable_keys(keys::KeyBranch branch) const {
     std::uint32_t& end = restorable_.at(std::to_underlying(branch));
     for (auto paid = paid_keys_.lower_bound({branch, end});

@@ -25,12 +25,12 @@ inline constexpr std::uint32_t safe_confirmations = 6;
 /// The weighed confirmations of a signed block: more than anybody waits for.
 inline constexpr std::uint32_t signed_confirmations = 1'000'000;
 
-/// What the owner reads while WalletBooks::has_cheap_confirmations.
+/// The warning to show while WalletBooks::has_cheap_confirmations is true.
 inline constexpr std::string_view cheap_confirmations_warning = phrase_id(
     "the blocks of a payment to you took much less work than usual, so it is easy to take back; "
     "wait until the history counts them as six, or as many as you usually wait for");
 
-/// What the owner reads while WalletBooks::has_held_payment.
+/// The warning to show while WalletBooks::has_held_payment is true.
 inline constexpr std::string_view held_payment_warning = phrase_id(
     "your payment is held, because too many free payments are made; do not pay again: it passes "
     "within a minute if the wallet has 10.00, and within ten if it has 1.00");
@@ -90,7 +90,7 @@ public:
     /// Returns the payments whose state may have changed since the last call.
     [[nodiscard]] std::set<Payment> take_changed() { return std::exchange(changed_, {}); }
 
-    // The next three functions take the same time however long the history is.
+    // Sums. These take the same time however long the history is.
 
     [[nodiscard]] WalletBalance balance() const;
     /// Returns the value of the free, mature coins with at least so many confirmations. With 0,
@@ -100,56 +100,13 @@ public:
     [[nodiscard]] Amount received_by(const Address& address, std::uint32_t confirmations,
                                      bool with_immature) const;
 
-    /// Returns whether an output is change: the payment spends the wallet's coins, and the output
-    /// pays a key for change or, on a network with a currency, an own key with no topic or id.
-    [[nodiscard]] bool is_change(Payment payment, std::size_t output) const;
+    // The state of one payment.
 
-    /// Returns the wallet's address that an output pays, if that counts as its income. The change
-    /// of a network with a currency does not, because it goes to an address that others pay, too.
-    [[nodiscard]] std::optional<Address> income_at(Payment payment, std::size_t output) const;
-
-    /// Returns the payment of the wallet's first key that uses this order id and has not failed;
-    /// or null. Of rivals, a confirmed one comes first, and then one in a mempool.
-    [[nodiscard]] Payment payment_with(const OrderId& id) const;
-
-    /// Returns whether signers seem to hold a payment of the wallet back during a flood of free
-    /// payments: a mempool has had it for a while, and its coins are too small or young to pass
-    /// (core/rules/flood_price.hpp).
-    [[nodiscard]] bool has_held_payment(Time now) const;
-
-    /// Returns value times age of a coin, by the time of its block; 0 if it is not confirmed.
-    [[nodiscard]] Wide worth_at(const OutPoint& coin, Time now) const;
-
-    /// Returns the confirmed payments to an address, in the order of the chain. The result is valid
-    /// until the books change. Only the first call reads the history.
-    [[nodiscard]] std::span<const Income> incomes_of(const Address& address) const;
-    /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
-    /// Nobody else can add to them.
-    [[nodiscard]] const std::set<Payment>& own_payments() const { return own_payments_; }
-    /// Returns the own payments that may fund vouchers: their first topic is of that kind, or they
-    /// pay `voucher_salt_amount`, which marks such a payment on a network without a currency.
-    [[nodiscard]] const std::set<Payment>& voucher_payments() const { return voucher_payments_; }
-
-    /// Returns the own payments that may be entries of a club's register.
-    [[nodiscard]] const std::set<Payment>& entry_payments() const { return entry_payments_; }
-    /// Sorts payments as `visit_history` does.
-    void sort_newest_first(std::vector<Payment>& payments) const;
-    /// Converts plain confirmations into weighed ones.
-    [[nodiscard]] std::uint32_t weighed(std::uint32_t confirmations) const;
-    /// Returns how many blocks satisfy a caller who asks for so many confirmations: a signed one is
-    /// enough.
-    [[nodiscard]] std::uint32_t blocks_for(std::uint32_t confirmations) const {
-        return are_blocks_final() ? std::min(confirmations, 1U) : confirmations;
-    }
-    [[nodiscard]] bool are_blocks_final() const { return ledger_.parameters().is_signed(); }
-    /// Returns the fewest confirmations that weigh so much; more than any payment has if none do.
-    [[nodiscard]] std::uint32_t confirmations_to_weigh(std::uint32_t weight) const;
-    /// Returns whether a payment of others has fewer weighed confirmations than plain ones, and
-    /// fewer than `safe_confirmations`.
-    [[nodiscard]] bool has_cheap_confirmations() const;
     [[nodiscard]] PaymentStatus status_of(Payment payment) const;
     /// Returns the state of a payment, or nothing if it is null or does not concern the wallet.
     [[nodiscard]] std::optional<HistoryItem> item_of(Payment payment) const;
+    /// Returns the block of a payment on the chain, or null.
+    [[nodiscard]] const Sighting* on_chain(Payment payment) const;
     /// Returns whether the outputs of a payment count as money: it is confirmed, or in the pool, or
     /// it spends the wallet's coins and waits without a rival.
     [[nodiscard]] bool counts(Payment payment) const;
@@ -157,8 +114,24 @@ public:
     [[nodiscard]] bool is_trusted(Payment payment) const {
         return is_waiting(payment) && counts(payment) && verdict_of(payment)->is_trusted;
     }
-    [[nodiscard]] const PaymentGraph& graph() const { return graph_; }
-    [[nodiscard]] const LedgerView& ledger() const { return ledger_; }
+    /// Returns whether an output is change: the payment spends the wallet's coins, and the output
+    /// pays a key for change or, on a network with a currency, an own key with no topic or id.
+    [[nodiscard]] bool is_change(Payment payment, std::size_t output) const;
+    /// Returns the wallet's address that an output pays, if that counts as its income. The change
+    /// of a network with a currency does not, because it goes to an address that others pay, too.
+    [[nodiscard]] std::optional<Address> income_at(Payment payment, std::size_t output) const;
+
+    // Coins.
+
+    /// Returns all unspent coins, ordered by outpoint.
+    [[nodiscard]] std::vector<UnspentCoin> unspent() const;
+    /// Visits the confirmed, unspent coins, in no order.
+    void each_coin(const std::function<void(const OutPoint&)>& visit) const;
+    /// The confirmed, mature coins that no waiting payment spends. A caller that adds coins in
+    /// order to choose among them must remove them again.
+    [[nodiscard]] keys::CoinsByAmount& free_coins() { return free_; }
+    /// The coins of the wallet's own waiting payments that no waiting payment spends.
+    [[nodiscard]] const keys::CoinsByAmount& free_change() const { return change_; }
     /// Returns whether a coin, of any owner, is unspent on the chain, or of a waiting payment.
     [[nodiscard]] bool exists(const OutPoint& coin) const {
         return is_waiting(graph_.find(coin.transaction)) || ledger_.has_coin(coin);
@@ -170,45 +143,73 @@ public:
     }
     /// Returns whether a waiting payment spends this coin of the wallet.
     [[nodiscard]] bool is_reserved(const OutPoint& coin) const { return reserved_.contains(coin); }
+    /// Returns the payment on the chain that spends a coin or an order id's pseudo-coin; or null.
+    [[nodiscard]] Payment confirmed_spender(const OutPoint& coin) const;
+    /// Returns a coin's amount times the age of its block; 0 if it is not confirmed.
+    [[nodiscard]] Wide worth_at(const OutPoint& coin, Time now) const;
+
+    // Finding and listing payments.
+
+    /// Visits the payments after `after`, or all if that is null, until `visit` returns false.
+    /// Waiting ones come first, then the others from new to old. A lost or abandoned payment stands
+    /// at the height at which it was first seen.
+    void visit_history(Payment after, const std::function<bool(Payment)>& visit) const;
+    /// Returns all payments of `visit_history`, oldest first.
+    [[nodiscard]] std::vector<Payment> history() const;
+    /// Sorts payments as `visit_history` does.
+    void sort_newest_first(std::vector<Payment>& payments) const;
     /// Returns the payments that are news to a caller who knows the chain up to the height `known`,
     /// newest first: those confirmed above it, and the unconfirmed ones that were not lost by then.
     /// A lost reward above the present tip is included only up to the height `known + ahead`.
     [[nodiscard]] std::vector<Payment> since(Height known, std::uint32_t ahead = 1) const;
+    /// Returns the waiting payments that concern the wallet, oldest first.
+    [[nodiscard]] std::vector<Payment> waiting() const;
     /// Returns the lost and the abandoned payments that spend the wallet's coins, oldest first.
     [[nodiscard]] std::vector<Payment> failed() const;
     /// Returns the abandoned payments that wait again, because a mempool holds them.
     [[nodiscard]] const std::vector<Payment>& revived() const { return revived_; }
     /// Returns these payments, which wait, and their waiting ancestors, each after its parents.
     [[nodiscard]] std::vector<Payment> with_ancestors(std::vector<Payment> payments) const;
-    /// Returns the waiting payments that concern the wallet, oldest first.
-    [[nodiscard]] std::vector<Payment> waiting() const;
+    /// Returns the confirmed payments to an address, in the order of the chain. The result is valid
+    /// until the books change. Only the first call reads the history.
+    [[nodiscard]] std::span<const Income> incomes_of(const Address& address) const;
+    /// Returns the payment of the wallet's first key that uses this order id and has not failed;
+    /// or null. Of rivals, a confirmed one comes first, and then one in a mempool.
+    [[nodiscard]] Payment payment_with(const OrderId& id) const;
+    /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
+    [[nodiscard]] const std::set<Payment>& own_payments() const { return own_payments_; }
+    /// Returns the own payments that may fund vouchers, judging by their topic or amounts.
+    [[nodiscard]] const std::set<Payment>& voucher_payments() const { return voucher_payments_; }
+    /// Returns the own payments that may be entries of a club's register.
+    [[nodiscard]] const std::set<Payment>& entry_payments() const { return entry_payments_; }
 
+    // Confirmations.
+
+    [[nodiscard]] Height next_height() const { return next_height_; }
+    [[nodiscard]] bool are_blocks_final() const { return ledger_.parameters().is_signed(); }
+    /// Converts plain confirmations into weighed ones.
+    [[nodiscard]] std::uint32_t weighed(std::uint32_t confirmations) const;
+    /// The inverse of `weighed`. If the chain is too short, it returns more than any payment has.
+    [[nodiscard]] std::uint32_t confirmations_to_weigh(std::uint32_t weight) const;
+    /// Returns how many blocks count as so many confirmations. One signed block is always enough.
+    [[nodiscard]] std::uint32_t blocks_for(std::uint32_t confirmations) const {
+        return are_blocks_final() ? std::min(confirmations, 1U) : confirmations;
+    }
+
+    // The wallet as a whole.
+
+    /// Returns whether a payment of others has fewer weighed confirmations than plain ones, and
+    /// fewer than `safe_confirmations`.
+    [[nodiscard]] bool has_cheap_confirmations() const;
+    /// Returns whether signers seem to hold a payment of the wallet back during a flood of free
+    /// payments: a mempool has had it for a while, and its coins are too small or young to pass
+    /// (core/rules/flood_price.hpp).
+    [[nodiscard]] bool has_held_payment(Time now) const;
     /// Returns one past the last paid key of a branch that a wallet restored from the seed phrase
     /// would find. A keyring's count may be higher: it stays when a block leaves the chain.
     [[nodiscard]] std::uint32_t restorable_keys(keys::KeyBranch branch) const;
-
-    /// Visits the confirmed, unspent coins, in no order.
-    void each_coin(const std::function<void(const OutPoint&)>& visit) const;
-    /// Returns the payment on the chain that spends a coin or an order id's pseudo-coin; or null.
-    [[nodiscard]] Payment confirmed_spender(const OutPoint& coin) const;
-
-    /// Returns the block of a payment on the chain, or null.
-    [[nodiscard]] const Sighting* on_chain(Payment payment) const;
-    [[nodiscard]] Height next_height() const { return next_height_; }
-    /// Returns all unspent coins, ordered by outpoint.
-    [[nodiscard]] std::vector<UnspentCoin> unspent() const;
-    /// Returns all payments of `visit_history`, oldest first.
-    [[nodiscard]] std::vector<Payment> history() const;
-    /// Visits the payments after `after`, or all if that is null, until `visit` returns false.
-    /// Waiting ones come first, then the others from new to old. A lost or abandoned payment stands
-    /// at the height at which it was first seen.
-    void visit_history(Payment after, const std::function<bool(Payment)>& visit) const;
-
-    /// The confirmed, mature coins that no waiting payment spends. A caller that adds coins in
-    /// order to choose among them must remove them again.
-    [[nodiscard]] keys::CoinsByAmount& free_coins() { return free_; }
-    /// The coins of the wallet's own waiting payments that no waiting payment spends.
-    [[nodiscard]] const keys::CoinsByAmount& free_change() const { return change_; }
+    [[nodiscard]] const PaymentGraph& graph() const { return graph_; }
+    [[nodiscard]] const LedgerView& ledger() const { return ledger_; }
 
 private:
     /// A payment's place in the history: height, position, time, id. Later ones compare greater.

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The part of WalletBooks for payments that are not on the chain. To *judge* one is to decide
-// whether it waits, is lost or is abandoned. A waiting one then reserves the coins that it spends.
-// A payment's *claims* are those coins and its order ids, and *rivals* share a claim. A payment has
-// *failed* if it is lost or abandoned. `is_held` means that a mempool has it.
+// The part of WalletBooks for unconfirmed payments. `judge` gives each a Verdict: waiting, lost or
+// abandoned. `apply_verdict` then reserves the coins that a waiting one spends. Two payments are
+// rivals if they share a *claim*: a spent coin or an order id.
 #include <algorithm>
 
 #include <tuple>
@@ -26,6 +25,7 @@ void WalletBooks::judge_all() {
     for (const OutPoint& coin : reserved_before)
         if (!reserved_.contains(coin)) update_coin(coin);
     changed_.insert(all.begin(), all.end());
+    // A lost coinbase changes only if its block returns, so later passes skip it.
     for (const Payment payment : all) {
         if (!payment->transaction.is_coinbase() || is_waiting(payment)) continue;
         unconfirmed_.erase(payment);
@@ -45,7 +45,7 @@ bool WalletBooks::judge_alone(Payment payment) {
     return true;
 }
 
-/// Returns the verdict, without what `reserve_coins` adds. The parents must have been judged.
+/// Decides whether a payment waits, is lost or is abandoned. Its parents must have been judged.
 WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
     // It was seen in a block that the node has yet to download, so it waits.
     if (is_behind_ && !payment->sightings.empty() &&
@@ -78,23 +78,24 @@ WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
 /// restored from a backup.
 void WalletBooks::note_missing_coin(Verdict& verdict, const OutPoint& coin) const {
     const Payment parent = graph_.find(coin.transaction);
-    const Verdict* const of_parent = verdict_of(parent);
-    if (of_parent == nullptr || is_waiting(parent) || (!is_behind_ && ledger_.has_coin(coin)))
-        return;
+    const Verdict* const parent_verdict = verdict_of(parent);
+    const bool has_parent_failed = parent_verdict != nullptr && !is_waiting(parent);
+    if (!has_parent_failed || (!is_behind_ && ledger_.has_coin(coin))) return;
     verdict.status = PaymentStatus::lost;
     verdict.rivals =
-        parent->transaction.is_coinbase() ? std::vector{parent->id} : of_parent->rivals;
-    verdict.lost_at = of_parent->lost_at;
+        parent->transaction.is_coinbase() ? std::vector{parent->id} : parent_verdict->rivals;
+    verdict.lost_at = parent_verdict->lost_at;
 }
 
 void WalletBooks::apply_verdict(Payment payment) {
     if (is_waiting(payment)) return reserve_coins(payment);
-    if (concerns({}, payment->spent, keyring_)) failed_.push_back(payment);
+    const bool spends_our_coins = concerns({}, payment->spent, keyring_);
+    if (spends_our_coins) failed_.push_back(payment);
 }
 
-/// Completes the verdict of a waiting payment, reserves its coins and notes its change. This must
-/// have been done for its waiting parents. It is *trusted* if it and its waiting ancestors spend
-/// only the wallet's coins, and *contested* if one of them has a waiting rival.
+/// Reserves a waiting payment's coins, and notes its change; call it for parents first. It marks
+/// the payment as *trusted* if the payment and its waiting ancestors spend only the wallet's coins,
+/// and as *contested* if one of them has a waiting rival.
 void WalletBooks::reserve_coins(Payment payment) {
     Verdict& verdict = verdicts_.at(payment);
     if (payment->is_abandoned && is_held(payment)) revived_.push_back(payment);
@@ -142,8 +143,10 @@ PaymentStatus WalletBooks::status_of(Payment payment) const {
     return verdict == nullptr ? PaymentStatus::confirmed : verdict->status;
 }
 
+/// Whether a mempool holds the payment. This is unrelated to `has_held_payment`.
 bool WalletBooks::is_held(Payment payment) const { return ledger_.holds(payment->id); }
 
+// Whether the payment's outputs count as money. A payment without a verdict is confirmed.
 bool WalletBooks::counts(Payment payment) const {
     const Verdict* const verdict = verdict_of(payment);
     if (verdict == nullptr) return true;
@@ -153,13 +156,15 @@ bool WalletBooks::counts(Payment payment) const {
            (!verdict->is_contested && std::ranges::any_of(payment->spent, ours));
 }
 
+// The graph tracks an order id as a pseudo-coin. Of its spenders, a confirmed one is preferred,
+// then one in a mempool. A failed one is never returned.
 WalletBooks::Payment WalletBooks::payment_with(const OrderId& id) const {
-    const auto users = graph_.spenders(id_coin_of(lasting_key_of(keyring_), id));
-    const auto best = std::ranges::min_element(users, {}, [&](Payment each) {
+    const auto spenders = graph_.spenders(id_coin_of(lasting_key_of(keyring_), id));
+    const auto best = std::ranges::min_element(spenders, {}, [&](Payment each) {
         return std::tuple{status_of(each) != PaymentStatus::confirmed, has_failed(status_of(each)),
                           !is_held(each), each->id};
     });
-    return best == users.end() || has_failed(status_of(*best)) ? nullptr : *best;
+    return best == spenders.end() || has_failed(status_of(*best)) ? nullptr : *best;
 }
 
 Wide WalletBooks::worth_at(const OutPoint& coin, Time now) const {
@@ -169,10 +174,10 @@ Wide WalletBooks::worth_at(const OutPoint& coin, Time now) const {
     return output == nullptr ? 0 : worth_of(output->amount, now - from_unix_seconds(block->time));
 }
 
+// Whether the signers seem to delay a payment of ours. In a flood of free payments, they delay
+// those whose coins have too little `worth`, which is value times age.
 bool WalletBooks::has_held_payment(Time now) const {
-    // In a flood of free payments, signers hold back those whose coins have too little value times
-    // age (`worth`). A node needs about 12 s to notice that a signer sleeps. Until then, a payment
-    // that waits for that signer looks as if it were held back.
+    // A node needs about 12 s to notice an offline signer, so a shorter wait may have that cause.
     constexpr Duration usual_wait = seconds(20);
     if (!ledger_.parameters().currency) return false;
     return std::ranges::any_of(waiting(), [&](Payment payment) {

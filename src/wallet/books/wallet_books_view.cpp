@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of WalletBooks that answers questions: balance, coins and history.
-// A *verdict* is the state of a payment that is not on the chain. A waiting payment *counts* as
-// money if a mempool holds it, or if it spends the wallet's coins and no double spend contests it.
+// Each confirmed, unspent coin is in `free_`, `immature_` or `mature_and_reserved_`. A coin is
+// *reserved* if a waiting payment spends it. `verdicts_` has the states of unconfirmed payments.
+// `graph_.seen` lists sightings by height, and `is_in_history` picks those on the present chain.
 #include <algorithm>
 
 #include <ranges>
@@ -22,12 +23,13 @@ WalletBalance WalletBooks::balance() const {
     return balance;
 }
 
+// Sums the free coins with at least so many confirmations; for 0, also the waiting change.
 Amount WalletBooks::spendable(std::uint32_t confirmations) const {
     Amount sum = free_.sum();
     if (confirmations == 0) add(sum, balance().waiting_change);
-    visit_recent(confirmations, [&](Payment payment, std::size_t at) {
-        if (free_.contains(payment->coin_at(at)))
-            sum.value -= payment->transaction.outputs[at].amount.value;
+    visit_recent(confirmations, [&](Payment payment, std::size_t index) {
+        if (free_.contains(payment->coin_at(index)))
+            sum.value -= payment->transaction.outputs[index].amount.value;
     });
     return sum;
 }
@@ -38,14 +40,14 @@ Amount WalletBooks::received_by(const Address& address, std::uint32_t confirmati
     // waiting payments.
     const auto found = received_.find(address.key());
     Wide sum = found == received_.end() ? 0 : found->second;
-    const auto gives = [&](Payment payment, std::size_t at) {
-        const auto paid = income_at(payment, at);
+    const auto pays_address = [&](Payment payment, std::size_t index) {
+        const auto paid = income_at(payment, index);
         return paid && paid->key() == address.key();
     };
     std::map<OutPoint, Output> too_young;
-    visit_recent(confirmations, [&](Payment payment, std::size_t at) {
-        if (gives(payment, at))
-            too_young.emplace(payment->coin_at(at), payment->transaction.outputs[at]);
+    visit_recent(confirmations, [&](Payment payment, std::size_t index) {
+        if (pays_address(payment, index))
+            too_young.emplace(payment->coin_at(index), payment->transaction.outputs[index]);
     });
     for (const auto& [coin, output] : immature_)
         if (!with_immature && output.owner == address.key()) too_young.emplace(coin, output);
@@ -53,8 +55,8 @@ Amount WalletBooks::received_by(const Address& address, std::uint32_t confirmati
     if (confirmations > 0) return keys::at_most_largest(sum);
     for (const auto& [payment, verdict] : verdicts_) {
         const std::vector<Output>& outputs = payment->transaction.outputs;
-        for (std::size_t at = 0; at < outputs.size(); ++at)
-            if (gives(payment, at) && counts(payment)) sum += outputs[at].amount.value;
+        for (std::size_t index = 0; index < outputs.size(); ++index)
+            if (pays_address(payment, index) && counts(payment)) sum += outputs[index].amount.value;
     }
     return keys::at_most_largest(sum);
 }
@@ -75,20 +77,22 @@ std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {
                                  ledger_.usual_work());
 }
 
+// The inverse of `weighed`: a binary search for the fewest confirmations that reach this weight.
 std::uint32_t WalletBooks::confirmations_to_weigh(std::uint32_t weight) const {
-    const auto counts = std::views::iota(weight, std::max(weight, next_height().value + 1));
+    const auto candidates = std::views::iota(weight, std::max(weight, next_height().value + 1));
     const auto first = std::ranges::partition_point(
-        counts, [&](std::uint32_t count) { return weighed(count) < weight; });
-    return weight + static_cast<std::uint32_t>(first - counts.begin());
+        candidates, [&](std::uint32_t count) { return weighed(count) < weight; });
+    return weight + static_cast<std::uint32_t>(first - candidates.begin());
 }
 
-// Looks for a payment from others, not a coinbase, that is not safe yet and has such cheap blocks.
+// Whether a payment from others is not safe yet, and weighs less than its number of confirmations.
 bool WalletBooks::has_cheap_confirmations() const {
     const std::uint32_t end = next_height().value + 1;
-    const Height first{end - std::min(end, confirmations_to_weigh(safe_confirmations))};
-    return std::ranges::any_of(graph_.seen(first, next_height()), [&](const auto& seen) {
+    const Height first_unsafe{end - std::min(end, confirmations_to_weigh(safe_confirmations))};
+    return std::ranges::any_of(graph_.seen(first_unsafe, next_height()), [&](const auto& seen) {
         const std::uint32_t confirmations = next_height().value - seen.height.value;
-        return seen.position > 0 && weighed(confirmations) < confirmations && is_in_history(seen) &&
+        const bool is_coinbase = seen.position == 0;
+        return !is_coinbase && weighed(confirmations) < confirmations && is_in_history(seen) &&
                meaning_of(*seen.payment, graph_, keyring_).kind == PaymentKind::others;
     });
 }
@@ -106,7 +110,8 @@ void WalletBooks::visit_recent(std::uint32_t confirmations,
     }
 }
 
-/// Returns the wallet's coins in the waiting payments that count. None is marked as usable.
+/// Returns the wallet's coins in waiting payments, without setting `is_usable`. A payment *counts*
+/// if a mempool holds it, or if it spends the wallet's coins and no double spend contests it.
 std::vector<UnspentCoin> WalletBooks::waiting_coins() const {
     std::vector<UnspentCoin> coins;
     for (const auto& [payment, verdict] : verdicts_) {
@@ -179,7 +184,8 @@ std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
     return item;
 }
 
-/// A waiting payment sorts after all blocks, and a failed one after the block of its `seen_height`.
+/// Returns a payment's sort key in the history: height, position in the block, time and id. A
+/// waiting payment sorts after all blocks, and a failed one after the block of its `seen_height`.
 WalletBooks::Place WalletBooks::place_of(Payment payment) const {
     if (const Sighting* const block = on_chain(payment))
         return {block->height, block->position, {}, {}};
@@ -203,22 +209,25 @@ std::map<WalletBooks::Place, WalletBooks::Payment> WalletBooks::unconfirmed_hist
     return history;
 }
 
-// Merges two sequences from new to old: the payments on the chain, and those off it (`off`).
+// Visits the history from new to old, until `visit` returns false. It starts with the first payment
+// older than `after`, if that is given. It merges the confirmed payments with the unconfirmed ones.
 void WalletBooks::visit_history(Payment after, const std::function<bool(Payment)>& visit) const {
     std::map<Place, Payment> unconfirmed = unconfirmed_history();
     for (const auto& [reward, verdict] : lost_rewards_)
         if (concerns(reward->transaction, {}, keyring_))
             unconfirmed.emplace(place_of(reward), reward);
     const Place end = after == nullptr ? Place{next_height(), 0, {}, {}} : place_of(after);
-    std::reverse_iterator off{after == nullptr ? unconfirmed.end() : unconfirmed.lower_bound(end)};
-    for (const auto& seen :
-         std::views::reverse(graph_.seen({}, std::get<0>(end), std::get<1>(end)))) {
+    std::reverse_iterator off_chain{after == nullptr ? unconfirmed.end()
+                                                     : unconfirmed.lower_bound(end)};
+    const auto& [end_height, end_position, end_time, end_id] = end;
+    for (const auto& seen : std::views::reverse(graph_.seen({}, end_height, end_position))) {
         if (!is_in_history(seen)) continue;
-        for (; off != unconfirmed.rend() && off->first > place_of(seen.payment); ++off)
-            if (!visit(off->second)) return;
+        for (; off_chain != unconfirmed.rend() && off_chain->first > place_of(seen.payment);
+             ++off_chain)
+            if (!visit(off_chain->second)) return;
         if (!visit(seen.payment)) return;
     }
-    while (off != unconfirmed.rend() && visit(off->second)) ++off;
+    while (off_chain != unconfirmed.rend() && visit(off_chain->second)) ++off_chain;
 }
 
 std::vector<WalletBooks::Payment> WalletBooks::history() const {
@@ -231,6 +240,9 @@ std::vector<WalletBooks::Payment> WalletBooks::history() const {
     return payments;
 }
 
+// Returns, newest first, what is new to a caller who knows the chain up to the height `known`: the
+// payments confirmed above it, and the unconfirmed ones that were not lost by then. The coinbase
+// of a stale block above the tip is included up to the height `known + ahead`.
 std::vector<WalletBooks::Payment> WalletBooks::since(Height known, std::uint32_t ahead) const {
     const Height first = next(known);
     const Height end{first.value + std::min(ahead, UINT32_MAX - first.value)};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The map `labels` has the user's texts, and two kinds of the wallet's own metadata. A *fact* is a
-// text such as the run of a payment. A *mark* gives an address's role, such as a member's former
-// address (`replaced`), or the wallet's own address to which vouchers are redeemed (`redeems`).
+// The map `labels` stores the user's texts. Under keys (subjects) that those cannot have, it also
+// stores the wallet's own metadata: *facts*, such as the run of a payment, and *marks*, which give
+// an address's role, such as a member's former address. Releases up to 0.4.0 stored both as plain
+// labels and notes, which `migrate_released_labels` converts.
 #include "wallet/books/wallet_records.hpp"
 
 #include <algorithm>
@@ -17,10 +18,10 @@ constexpr std::array<std::string_view, 5> mark_names{"none", "replaced", "used_v
 
 /// Releases up to 0.4.0 gave an address one of these labels in place of a mark. Both arrays are in
 /// the order of AddressMark.
-constexpr std::array<std::string_view, mark_names.size()> released_marks{
+constexpr std::array<std::string_view, mark_names.size()> legacy_mark_labels{
     "", "#replaced", "#used voucher", "#has used two vouchers", "Voucher"};
 /// Those releases kept a voucher's name in the output's note, after this prefix.
-constexpr std::string_view released_voucher_note = "voucher for ";
+constexpr std::string_view legacy_voucher_prefix = "voucher for ";
 
 std::optional<AddressMark> mark_in(std::span<const std::string_view> names, std::string_view text) {
     const auto found = std::ranges::find(names, text);
@@ -28,8 +29,8 @@ std::optional<AddressMark> mark_in(std::span<const std::string_view> names, std:
     return static_cast<AddressMark>(found - names.begin());
 }
 
-AddressMark released_mark_in(std::string_view label) {
-    return mark_in(released_marks, label).value_or(AddressMark::none);
+AddressMark legacy_mark_in(std::string_view label) {
+    return mark_in(legacy_mark_labels, label).value_or(AddressMark::none);
 }
 
 /// A fact is stored as the note of an output whose index is near 2^32. No transaction has such an
@@ -86,12 +87,12 @@ void WalletRecords::describe(const OutPoint& output, const std::string& note,
                              const std::string& voucher_name) {
     const LabelSubject subject = subject_of(output);
     if (!note.empty()) labels[subject] = note;
-    if (!voucher_name.empty() || note.starts_with(released_voucher_note))
+    if (!voucher_name.empty() || note.starts_with(legacy_voucher_prefix))
         set_fact(FactKind::voucher_name, subject.second, voucher_name);
 }
 
-// An address with a name (its label) counts as unmarked, because an old backup may have brought
-// back a mark that the name had replaced. Only `redeems` can stand beside a name.
+// A label replaces a mark, but an old backup may bring the mark back. So a labelled address counts
+// as unmarked. The exception is `redeems`, the mark of an own address that receives vouchers.
 AddressMark WalletRecords::mark_of(const PublicKeyHash& key) const {
     const AddressMark mark =
         address_mark_from_text(label(subject_of_mark(key))).value_or(AddressMark::none);
@@ -108,17 +109,20 @@ std::vector<PublicKeyHash> WalletRecords::redeeming_owners() const {
     return owners;
 }
 
+// Returns the records that give an address a name or a mark. Each erases the other, except that
+// the mark `redeems` and a name keep each other.
 WalletRecords WalletRecords::changes_for(const PublicKeyHash& key,
                                          const AddressEntry& entry) const {
     using enum AddressMark;
     const LabelSubject address{LabelKind::address, key.bytes};
     WalletRecords changes;
-    std::string& name = changes.labels[address];
+    std::string& name = changes.labels[address];  // an empty text erases the name
     if (entry.mark == none) name = entry.name;
     if (entry.mark == redeems) name = label(address);
-    const AddressMark mark = entry.mark == none && mark_of(key) == redeems ? redeems : entry.mark;
+    const bool keeps_redeems = entry.mark == none && mark_of(key) == redeems;
+    const AddressMark mark = keeps_redeems ? redeems : entry.mark;
     // If the name looks like an old mark, a stored `none` tells the migration to leave it alone.
-    if (mark != none || released_mark_in(name) != none) {
+    if (mark != none || legacy_mark_in(name) != none) {
         changes.labels[subject_of_mark(key)] = to_text(mark);
     } else if (labels.contains(subject_of_mark(key))) {
         changes.labels[subject_of_mark(key)] = "";
@@ -126,22 +130,24 @@ WalletRecords WalletRecords::changes_for(const PublicKeyHash& key,
     return changes;
 }
 
-// Converts the texts of releases up to 0.4.0 into marks and facts. A payee's label that becomes a
-// mark stays as an empty text. If it were erased, an old backup would bring her name back.
+// A label that becomes a mark is emptied, not removed, so that an old backup cannot restore it.
 void WalletRecords::migrate_released_labels() {
     using enum AddressMark;
     WalletRecords changes;
     for (const auto& [subject, text] : labels) {
-        if (subject.first == LabelKind::payment && text.starts_with(released_voucher_note) &&
+        const bool is_voucher_note =
+            subject.first == LabelKind::payment && text.starts_with(legacy_voucher_prefix);
+        if (is_voucher_note &&
             !labels.contains(subject_of_fact(FactKind::voucher_name, subject.second))) {
             changes.set_fact(FactKind::voucher_name, subject.second,
-                             text.substr(released_voucher_note.size()));
+                             text.substr(legacy_voucher_prefix.size()));
         }
         const PublicKeyHash key{subject.second};
-        const AddressMark mark = released_mark_in(text);
+        const AddressMark mark = legacy_mark_in(text);
         if (subject.first != LabelKind::address || mark == none || requests.contains(key)) continue;
         const auto stored = address_mark_from_text(label(subject_of_mark(key)));
-        if (stored != none && stored != redeems) changes.add(changes_for(key, {.mark = mark}));
+        const bool is_users_label = stored == none || stored == redeems;  // see `changes_for`
+        if (!is_users_label) changes.add(changes_for(key, {.mark = mark}));
     }
     add(changes);
 }

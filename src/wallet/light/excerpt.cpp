@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps strangers from bloating a light wallet's file. Of their large transactions it stores only
-// an *excerpt*, and after `crumbs_max` crumbs it ignores most further ones.
+// PaymentTrimmer keeps strangers from bloating a light wallet's file. It reduces their large
+// payments to excerpts, and ignores most crumbs after the first `crumbs_max`. The constructor trims
+// the stored payments, and `trim` each new one. Both call `cut`, which decides output by output.
 #include "wallet/light/excerpt.hpp"
 
 #include <algorithm>
@@ -38,37 +39,38 @@ PaymentTrimmer::PaymentTrimmer(StoredState& stored, const keys::Keyring& keyring
     }
 }
 
-// Counts the stored crumbs, and trims the payments that are on the chain. It cuts no others, so
-// that they can be submitted again. If the wallet ignores crumbs already, the stored ones have
-// passed `admits`, and all stay. Otherwise the oldest stay, as they do when the chain is scanned.
+// Counts the stored crumbs, and cuts the confirmed payments, which a node or an older release may
+// have stored whole. Unconfirmed payments stay whole, so that they can be submitted again.
 void PaymentTrimmer::trim_stored() {
-    const bool were_admitted = stored_.ignores_crumbs;
+    // If the wallet already ignores crumbs, the limit was applied to the stored ones before.
+    const bool keeps_all_crumbs = stored_.ignores_crumbs;
     const auto is_on_chain = [&](const Sighting& seen) {
         return stored_.chain.has({seen.height, seen.block});
     };
     const auto is_own_crumb = [&](const Output& output) {
         return keys::is_crumb(output.amount) && is_ours(output, keyring_);
     };
-    std::vector<PaymentFacts*> whole;
+    std::vector<PaymentFacts*> to_cut;
     for (auto& [id, payment] : stored_.payments) {
-        const bool is_small = std::ranges::none_of(payment.transaction.outputs, is_own_crumb) &&
-                              encoded_size(payment.transaction) <= whole_bytes_max;
-        if (is_small || is_exempt(payment)) continue;
+        const bool is_harmless = std::ranges::none_of(payment.transaction.outputs, is_own_crumb) &&
+                                 encoded_size(payment.transaction) <= whole_bytes_max;
+        if (is_harmless || is_exempt(payment)) continue;
         const bool may_cut =
             !payment.is_excerpt() && std::ranges::any_of(payment.sightings, is_on_chain);
-        if (may_cut) whole.push_back(&payment);
-        if (may_cut && !were_admitted) continue;
+        if (may_cut) to_cut.push_back(&payment);
+        if (may_cut && !keeps_all_crumbs) continue;  // `cut` will count its crumbs
         for (const Output& output : payment.transaction.outputs) {
             if (!is_own_crumb(output)) continue;
             ++crumbs_;
             ++crumbs_by_owner_[output.owner];
         }
     }
-    std::ranges::stable_sort(whole, {}, &PaymentFacts::seen_height);
-    for (PaymentFacts* payment : whole) {
-        const bool is_left = cut(*payment, were_admitted);
-        has_trimmed_stored_ = has_trimmed_stored_ || !is_left || payment->is_excerpt();
-        if (is_left) continue;
+    // Cut the oldest first, so that the same crumbs stay as in a scan of the chain.
+    std::ranges::stable_sort(to_cut, {}, &PaymentFacts::seen_height);
+    for (PaymentFacts* payment : to_cut) {
+        const bool stays = cut(*payment, keeps_all_crumbs);
+        if (!stays || payment->is_excerpt()) has_trimmed_stored_ = true;
+        if (stays) continue;
         const TransactionId id = payment->id;
         for (KnownServer& server : stored_.servers) server.told.erase(id);
         stored_.payments.erase(id);
@@ -82,14 +84,14 @@ std::optional<PaymentFacts> PaymentTrimmer::trim(PaymentFacts whole) {
     return std::nullopt;
 }
 
-/// Reduces a whole payment to an excerpt if need be. Returns false if all that it gives the wallet
-/// is ignored.
+/// Reduces a whole payment to an excerpt if it has an ignored crumb, or is too large for the money
+/// that it brings. Returns false if it brings only ignored crumbs, and so must not be stored.
 bool PaymentTrimmer::cut(PaymentFacts& payment, bool keeps_all_crumbs) {
     const auto known = stored_.payments.find(payment.id);
     const bool has_excerpt = known != stored_.payments.end() && known->second.is_excerpt();
     std::vector<std::uint32_t> kept;
     Amount received;
-    bool has_ignored = false;
+    bool has_ignored_crumb = false;
     for (std::uint32_t i = 0; i < payment.transaction.outputs.size(); ++i) {
         const auto& [amount, owner] = payment.transaction.outputs[i];
         // A reference (a topic or order id) stays if the output before it stays.
@@ -97,7 +99,7 @@ bool PaymentTrimmer::cut(PaymentFacts& payment, bool keeps_all_crumbs) {
             if (!kept.empty() && kept.back() + 1 == i) kept.push_back(i);
             continue;
         }
-        // The keys may be fewer now than when the stored excerpt was made.
+        // An output of the stored excerpt stays, even if the keyring now lacks its key.
         const bool was_kept = has_excerpt && known->second.output(i) != nullptr;
         if (!was_kept && !keyring_.path_of(owner)) continue;
         if (was_kept || keeps_all_crumbs || !keys::is_crumb(amount) ||
@@ -105,19 +107,19 @@ bool PaymentTrimmer::cut(PaymentFacts& payment, bool keeps_all_crumbs) {
             kept.push_back(i);
             add(received, amount);
         } else {
-            has_ignored = true;
+            has_ignored_crumb = true;
         }
     }
-    if (kept.empty()) return !has_ignored;
+    if (kept.empty()) return !has_ignored_crumb;
     const std::uint64_t bytes_max =
         std::max<std::uint64_t>(whole_bytes_max, received.value / units_per_kept_byte);
-    if (has_ignored || encoded_size(payment.transaction) > bytes_max)
+    if (has_ignored_crumb || encoded_size(payment.transaction) > bytes_max)
         reduce_to(payment, std::move(kept));
     return true;
 }
 
-/// Counts a crumb, and returns whether it is kept. Beyond `crumbs_max`, only the first few of each
-/// address are kept, so that a payment request sees them, and those that an own payment spends.
+/// Counts a crumb, and returns whether to keep it. Beyond `crumbs_max`, a crumb stays only if it is
+/// among the first few of its address (a request must see those), or the wallet has spent it.
 bool PaymentTrimmer::admits(const OutPoint& coin, const PublicKeyHash& owner) {
     if (++crumbs_ > crumbs_max) stored_.ignores_crumbs = true;
     if (++crumbs_by_owner_[owner] <= crumbs_of_address_min || !stored_.ignores_crumbs) return true;

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// The chain keeps few headers: it has a *checkpoint*, from which checking can resume, every
-// thousand blocks. Its *weights* serve to discount confirmations by blocks of little work: they are
-// the average work of a block (`usual_work_`), and that of each recent block (`newest_work_`).
+// A light wallet's chain. It checks each header and then drops it, keeping only:
+//   - a checkpoint every thousand blocks, from which checking can resume after a fork;
+//   - hashes of consecutive blocks up to the tip (`newest_`), and of some earlier ones (`older_`);
+//   - *weights*, by which a confirmation with little work counts less: a block's average work at
+//     each checkpoint and the tip (`usual_work_`), and each recent block's work (`newest_work_`).
 #include "wallet/light/header_chain.hpp"
 
 #include <algorithm>
@@ -20,8 +22,8 @@ Height checkpoint_after(const Checkpoint& checkpoint) {
     return Height{(checkpoint.height().value / interval + 1) * interval};
 }
 
-/// Reads an amount of work, counted in hashes. It has the same bound as in `decode_work`.
-double read_hashes(Decoder& in) {
+/// Reads an amount of work, as a number of hashes. It has the same bound as in `decode_work`.
+double read_work(Decoder& in) {
     const auto hashes = std::bit_cast<double>(in.u64("hashes"));
     if (hashes >= 0 && hashes <= 0x1p200) return hashes;
     in.fail(DecodeReason::bad_value, "hashes");
@@ -41,14 +43,14 @@ HeaderChain::HeaderChain(const Parameters& parameters, const std::optional<Check
     estimate_weights();
 }
 
-/// Estimates the weights from the checkpoints alone. It assumes that all blocks between two
-/// checkpoints took the same work, and for `newest_work_` no more than the tip did.
+/// Estimates the weights from the checkpoints alone. The work between two checkpoints is spread
+/// evenly over their blocks. In `newest_work_`, which starts at the tip, the tip's work caps it.
 void HeaderChain::estimate_weights() {
     usual_work_ = {checkpoints_.front().work.to_double()};
     newest_work_.clear();
-    BlockHeader newest;
-    newest.target = tip_.recent.context().target;
-    const double of_tip = claimed_work(newest).to_double();
+    BlockHeader tip_header;
+    tip_header.target = tip_.recent.context().target;
+    const double tip_block_work = claimed_work(tip_header).to_double();
     for (std::size_t i = 0; i < checkpoints_.size(); ++i) {
         const Checkpoint& first = checkpoints_[i];
         const Checkpoint& last = i + 1 < checkpoints_.size() ? checkpoints_[i + 1] : tip_;
@@ -56,7 +58,7 @@ void HeaderChain::estimate_weights() {
         const double work = (last.work - std::min(first.work, last.work)).to_double();
         usual_work_.push_back(usual_work_after(usual_work(), work, blocks));
         if (blocks == 0 || last.height() <= start_) continue;
-        newest_work_.insert(newest_work_.begin(), blocks, std::min(work / blocks, of_tip));
+        newest_work_.insert(newest_work_.begin(), blocks, std::min(work / blocks, tip_block_work));
         newest_work_.resize(std::min<std::size_t>(newest_work_.size(), checkpoint_interval));
     }
 }
@@ -65,11 +67,12 @@ double HeaderChain::work_from(Height height) const {
     if (height == Height{0}) return tip_.work.to_double();
     if (height > tip_.height()) return 0;
     const Height before{height.value - 1};
-    // Count from the next checkpoint if that covers at least as many blocks as `newest_work_` does.
-    const auto known = std::ranges::lower_bound(checkpoints_, before, {}, &Checkpoint::height);
-    if (known != checkpoints_.end() &&
-        tip_.height().value - known->height().value >= newest_work_.size())
-        return (tip_.work - std::min(known->work, tip_.work)).to_double();
+    // Both the work since the next checkpoint and the sum of `newest_work_` may leave out older
+    // blocks. Use the one that covers more blocks.
+    const auto checkpoint = std::ranges::lower_bound(checkpoints_, before, {}, &Checkpoint::height);
+    if (checkpoint != checkpoints_.end() &&
+        tip_.height().value - checkpoint->height().value >= newest_work_.size())
+        return (tip_.work - std::min(checkpoint->work, tip_.work)).to_double();
     const auto count =
         std::min<std::size_t>(tip_.height().value - before.value, newest_work_.size());
     return std::accumulate(newest_work_.begin(),
@@ -85,10 +88,12 @@ Result<void, Rejection> HeaderChain::add(const BlockHeader& header, Time now,
     if (auto due = check_header_clock(header, now, parameters); !due) return due;
 
     const Height height = next(parent.height);
-    // An overdue block with an eased target is cheap, so `firm_`, the last confirming block, stays.
+    // A late block may have an easier target. It is then cheap to forge, so it does not advance
+    // `firm_`, the height up to which blocks confirm payments.
     const bool is_overdue = parameters.schedule == TargetSchedule::realtime &&
                             std::int64_t{header.time} - parent.time >= overdue_gap(parameters);
-    if (!is_overdue || header.target == next_target(parent, parameters)) firm_ = height;
+    const bool is_cheap = is_overdue && header.target != next_target(parent, parameters);
+    if (!is_cheap) firm_ = height;
     tip_.hash = block_hash(header);
     const Uint256 work = claimed_work(header);
     tip_.work = tip_.work + work;
@@ -120,6 +125,7 @@ Height HeaderChain::next_known(Height height) const {
     return found == older_.end() ? first_new : std::min(found->first, first_new);
 }
 
+// Proves that an old block is on the chain: `headers` must lead from it to a hash that is kept.
 bool HeaderChain::link(const BlockName& block, std::span<const BlockHeader> headers) {
     std::map<Height, BlockHash> linked;
     BlockName last = block;
@@ -151,15 +157,15 @@ HeaderChain HeaderChain::cut_at(Height height) const {
     cut.firm_ = std::min(firm_, top);
     if (top < start_) cut.start_ = Height{0};
     cut.older_.erase(cut.older_.upper_bound(top), cut.older_.end());
-    const std::size_t gone = tip_.height().value - top.value;
-    if (gone < newest_.size()) {
-        cut.newest_.resize(newest_.size() - gone);
+    const std::size_t dropped = tip_.height().value - top.value;
+    if (dropped < newest_.size()) {
+        cut.newest_.resize(newest_.size() - dropped);
     } else {
         cut.newest_ = {cut.tip_.hash};
     }
     cut.usual_work_.resize(cut.checkpoints_.size());
     cut.usual_work_.push_back(cut.usual_work());
-    for (std::size_t left = std::min(gone, newest_work_.size()); left > 0; --left)
+    for (std::size_t left = std::min(dropped, newest_work_.size()); left > 0; --left)
         cut.newest_work_.pop_front();
     return cut;
 }
@@ -181,7 +187,7 @@ void HeaderChain::encode(Encoder& out, const std::set<Height>& kept) const {
     write_list(out, blocks);
 }
 
-// Checkpoints must be at the start, unless that is 0, and then at each multiple of the interval.
+// Expects one checkpoint at `start_`, unless that is 0, and one at each later thousandth block.
 HeaderChain HeaderChain::decode(Decoder& in, const Parameters& parameters) {
     HeaderChain chain{parameters};
     chain.start_ = Height{in.u32("start")};
@@ -216,8 +222,8 @@ void HeaderChain::encode_weights(Encoder& out) const {
 }
 
 void HeaderChain::decode_weights(Decoder& in) {
-    for (double& work : usual_work_) work = read_hashes(in);
-    const auto newest = read_list(in, "newest count", checkpoint_interval, read_hashes);
+    for (double& work : usual_work_) work = read_work(in);
+    const auto newest = read_list(in, "newest count", checkpoint_interval, read_work);
     newest_work_.assign(newest.begin(), newest.end());
 }
 

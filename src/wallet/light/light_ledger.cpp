@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// A payment is *held* if it counts as pending: a mempool has it, or a block that does not confirm
-// yet. A chain below `least_work` confirms nothing. An *overdue* block, whose late time may make it
-// nearly free to mine, confirms only once a block with the usual target follows (`firm_height`).
+// Feeds a light wallet's books, and stands in for the chain and the mempool that a node would have.
+// Confirmed payments stay in `graph_`. Each `update` removes all others, and adds them again from
+// the stored payments and the servers' reports. An unconfirmed payment is *held* if a server's
+// mempool has it, or a block above `height_`; `held_` is thus the wallet's model of a mempool.
 #include "wallet/light/light_ledger.hpp"
 
 #include <algorithm>
@@ -14,15 +15,17 @@ namespace bezant::light {
 
 void LightLedger::update(const MempoolReports& reports, bool is_behind, Time now) {
     const HeaderChain& chain = stored_.chain;
+    // Cheap blocks confirm nothing: neither a chain with too little work, nor the newest blocks
+    // if their late times have eased their target (those above `firm_height`).
     height_ = chain.tip().work < stored_.least_work ? Height{0} : chain.firm_height();
     remove_unconfirmed();
-    const std::size_t known = confirmed_count_;
+    const std::size_t first_new = confirmed_count_;
     std::vector<Pending> pending = add_stored(reports.accepted, now);
     for (const Transaction* payment : reports.waiting)
         pending.push_back({transaction_id(*payment), payment});
     add_pending(std::move(pending), now);
     if (books_) {
-        for (std::size_t at = known; at < graph_.all().size(); ++at)
+        for (std::size_t at = first_new; at < graph_.all().size(); ++at)
             books_->note(&graph_.all()[at], true);
     } else {
         books_.emplace(graph_, keyring_, *this);
@@ -41,7 +44,8 @@ void LightLedger::remove_unconfirmed() {
     graph_.truncate(confirmed_count_);
     const auto id_of = [](const PaymentFacts* each) -> const TransactionId& { return each->id; };
     const auto is_known = [&](const TransactionId& id) { return graph_.find(id) != nullptr; };
-    if (books_ && std::ranges::none_of(unconfirmed_, is_known, id_of)) {
+    const bool can_keep_graph = books_ && std::ranges::none_of(unconfirmed_, is_known, id_of);
+    if (can_keep_graph) {
         std::ranges::sort(unconfirmed_, {}, id_of);
         unconfirmed_.erase(std::ranges::unique(unconfirmed_).begin(), unconfirmed_.end());
         return;
@@ -59,7 +63,7 @@ std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<Transac
                                                           Time now) {
     std::vector<std::pair<TransactionId, Sighting>> sightings;
     const auto add = [&](PaymentFacts payment) {
-        // It is not known since when a payment is undone, so it does not expire.
+        // A payment whose block has left the chain must not expire: nobody knows when that was.
         if (!payment.sightings.empty()) payment.offered_at = std::max(now, payment.offered_at);
         for (const Sighting& seen : payment.sightings) sightings.emplace_back(payment.id, seen);
         payment.sightings.clear();
@@ -73,11 +77,12 @@ std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<Transac
     confirmed_count_ = graph_.all().size();
     std::multimap<Place, Pending> in_order;
     for (const PaymentFacts* payment : unconfirmed_) {
-        // An overdue or stale block may be a liar's, so its payments are checked like a mempool's.
+        // A cheap or stale block may be a liar's, so its payments are checked like a mempool's.
         // If the amounts of a payment's coins are known, it was signed here or checked by a node.
-        const bool is_checked = payment->sightings.empty() || payment->transaction.is_coinbase() ||
-                                payment->spent.front().amount > Amount{};
-        if (is_checked || may_be_valid(payment->transaction)) add(*payment);
+        const bool needs_check = !payment->sightings.empty() &&
+                                 !payment->transaction.is_coinbase() &&
+                                 payment->spent.front().amount == Amount{};
+        if (!needs_check || may_be_valid(payment->transaction)) add(*payment);
         const Pending pending{payment->id, &payment->transaction};
         for (const Sighting& seen : payment->sightings)
             if (stored_.chain.has({seen.height, seen.block}))
@@ -90,10 +95,10 @@ std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<Transac
     return all;
 }
 
-// Holds each pending payment that fits and may be valid. A server may list a child before its
-// parent, so this takes up to one pass for each payment of the longest chain that a mempool allows.
+// Holds each pending payment that passes `fits_held` and `may_be_valid`. A server may list a child
+// before its parent, so this repeats, at most once for each generation that a mempool allows.
 void LightLedger::add_pending(std::vector<Pending> pending, Time now) {
-    const auto add = [&](const Pending& each) {
+    const auto try_to_hold = [&](const Pending& each) {
         const PaymentFacts* const known = graph_.find(each.id);
         if (holds(each.id) || (known != nullptr && is_confirmed(*known))) return true;
         if (!fits_held(*each.transaction)) return false;
@@ -104,10 +109,10 @@ void LightLedger::add_pending(std::vector<Pending> pending, Time now) {
         held_.insert(each.id);
         return true;
     };
-    for (std::size_t pass = 0; pass < pool_chain_max && std::erase_if(pending, add) > 0; ++pass) {
-    }
-    // A payment that may spend an ignored crumb of the wallet cannot be verified, but another
-    // device may have made it. So the wallet notes its payees, and does not pay them meanwhile.
+    for (std::size_t pass = 0; pass < pool_chain_max; ++pass)
+        if (std::erase_if(pending, try_to_hold) == 0) break;
+    // A wallet that is flooded with crumbs stops storing them, and cannot verify a payment that
+    // spends one. Another device may have made it, so the wallet does not pay its payees meanwhile.
     const auto may_be_crumb = [&](const Input& input) {
         return stored_.ignores_crumbs && is_own(input) && output_of(input.previous) == nullptr;
     };
@@ -125,13 +130,13 @@ bool LightLedger::is_own(const Input& input) const {
 // Whether a payment can be held: its known parents are held or confirmed, and no rival is. The
 // mempools of two servers may have rivals, of each other or of a confirmed payment.
 bool LightLedger::fits_held(const Transaction& payment) const {
-    const auto stands = [&](const PaymentFacts* each) {
+    const auto is_held_or_confirmed = [&](const PaymentFacts* each) {
         return holds(each->id) || is_confirmed(*each);
     };
     return std::ranges::all_of(claims_of(payment), [&](const OutPoint& claim) {
         const PaymentFacts* parent = graph_.find(claim.transaction);
-        return (parent == nullptr || stands(parent)) &&
-               std::ranges::none_of(graph_.spenders(claim), stands);
+        return (parent == nullptr || is_held_or_confirmed(parent)) &&
+               std::ranges::none_of(graph_.spenders(claim), is_held_or_confirmed);
     });
 }
 
@@ -175,7 +180,8 @@ bool LightLedger::is_confirmed(const PaymentFacts& payment) const {
     });
 }
 
-// Of a stranger's coin the wallet knows only that it exists while a mempool holds its spender.
+// Whether a coin is unspent on the chain. The wallet knows that of its own coins. It assumes it of
+// any other coin while a held payment spends that coin.
 bool LightLedger::has_coin(const OutPoint& coin) const {
     const auto spenders = graph_.spenders(coin);
     if (std::ranges::any_of(spenders,

@@ -13,17 +13,18 @@ namespace bezant::light {
 /// What servers say of their mempools.
 struct MempoolReports {
     std::vector<const Transaction*> waiting;
-    std::set<TransactionId> accepted;  ///< further stored payments that a server has taken
+    std::set<TransactionId> accepted;  ///< stored payments that a server accepted on submission
 };
 
-/// Derives a light wallet's books from its stored payments, its headers and its servers' mempools,
-/// and answers the books' questions about the ledger. A payment is *held* if it is accepted as
-/// pending: it is in a mempool, or in a block that does not confirm yet. That is an overdue block
-/// with an eased target until a usual one follows, or any block of a chain with too little work.
+/// A light wallet's substitute for a node's chain and mempool. It answers the queries of its
+/// WalletBooks from the stored payments, the headers and the servers' mempool reports.
 ///
-/// An object follows one growing chain; a fork needs a new one. After `update` it equals a new one
-/// that got the same arguments. An update normally visits only the payments given to `note` and the
-/// unconfirmed ones. It judges these anew, so what servers said before leaves no trace.
+/// `holds` is true for a pending payment: one in a server's mempool, or in a block that is too
+/// cheap to confirm it. No block confirms while the chain has too little work, and a late block
+/// with an eased target confirms only once a normal block follows.
+///
+/// The chain may only grow; after a reorganisation, make a new object. Updates are incremental, but
+/// give the same result as a new object, so the servers' earlier reports leave no trace.
 class LightLedger final : public LedgerView {
 public:
     /// Both arguments must outlive it, and no stored payment may be erased. Call `update` first.
@@ -40,9 +41,9 @@ public:
     void update(const MempoolReports& reports, bool is_behind, Time now);
 
     [[nodiscard]] WalletBooks& books() { return *books_; }
-    /// Whether a pending payment may spend crumbs that the wallet has not stored, because it had
-    /// too many. Without their amounts the signatures cannot be checked, so the books lack the
-    /// payment. Another device with the same keys may have made it.
+    /// Whether a pending payment is left out of the books because its signatures cannot be checked.
+    /// That needs the amounts of all inputs, and a wallet that is flooded with crumbs stops storing
+    /// them. The payment may still be real, made by another device with the same keys.
     [[nodiscard]] bool is_unverified(const TransactionId& payment) const {
         return unverified_.contains(payment);
     }
@@ -50,14 +51,13 @@ public:
     [[nodiscard]] const std::set<PublicKeyHash>& unverified_payees() const {
         return unverified_payees_;
     }
-    /// Whether an unconfirmed payment concerns the wallet, and passes all that it can check.
+    /// Whether an unconfirmed payment concerns the wallet, and passes the checks that SPV allows.
     [[nodiscard]] bool may_be_valid(const Transaction& payment) const;
-    /// Whether the coins of a payment, as far as they are known, show that it is not signed by
-    /// their owners.
+    /// Whether the known inputs prove that a payment has a wrong key or signature.
     [[nodiscard]] bool is_forged(const Transaction& payment) const;
 
     [[nodiscard]] const Parameters& parameters() const override { return stored_.parameters; }
-    // There is one chain, so its height names a tip.
+    // There are no forks here, so a BlockIndex is simply a height.
     [[nodiscard]] BlockIndex tip() const override { return BlockIndex{height_.value}; }
     [[nodiscard]] Height height_of(BlockIndex tip) const override { return Height{tip.value}; }
     [[nodiscard]] Height fork_height(BlockIndex one, BlockIndex other) const override {
@@ -83,7 +83,7 @@ public:
         const TransactionId& payment) const override;
 
 private:
-    /// A payment of a mempool, or of a block that does not confirm yet. A long one may lack parts.
+    /// A pending payment. Its transaction may be an excerpt, so the id is kept beside it.
     struct Pending {
         TransactionId id;
         const Transaction* transaction = nullptr;
@@ -97,7 +97,7 @@ private:
     [[nodiscard]] bool fits_held(const Transaction& payment) const;
     [[nodiscard]] const Output* output_of(const OutPoint& coin) const;
     [[nodiscard]] bool is_confirmed(const PaymentFacts& payment) const;
-    /// Returns these payments and their ancestors, as far as they are held.
+    /// Returns the pending ones among these payments and their ancestors.
     [[nodiscard]] std::set<const PaymentFacts*> held_ancestors(
         std::vector<TransactionId> payments) const;
 

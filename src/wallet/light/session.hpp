@@ -15,25 +15,25 @@ namespace bezant::light {
 /// counts for this long after its request: two long polls, and a little more.
 inline constexpr Duration status_age_max = seconds(60);
 
-/// A Scan for the wallet's keys, and what is left to check of it.
+/// A running download of the wallet's payments from one server. It asks for one *batch* of keys at
+/// a time, and the server answers in pages.
 struct KeyScan {
     Scan pages;
     KeyCounts keys{};                  ///< the keys that the finished scan will have covered
     std::deque<ProvenPayment> page{};  ///< received, but not yet known to be on the chain
-    bool is_last_page = false;         ///< of the present batch: the keys that one request names
+    bool is_last_page = false;         ///< `page` ends the present batch
     std::set<TransactionId> seen{};    ///< the payments of that batch so far
     std::set<OutPoint> spent{};        ///< the coins that the payments in `seen` spend
 };
 
-/// What a light wallet has learned of one server since the wallet started. None of it is stored. In
-/// the members' comments, "it" is the server.
+/// What a light wallet has learned of one server since the wallet started. None of it is stored.
 struct Session {
     /// A request that has no reply yet.
     struct Open {
         std::uint64_t number = 0;
         Question question;
         Time asked_at;
-        KeyCounts keys{};  ///< that the wallet watched in the mempool then
+        KeyCounts keys{};  ///< the keys that the wallet watched when it asked
     };
     /// A status at which the server was *synced*: the wallet had its tip, and had scanned up to it.
     struct Synced {
@@ -42,39 +42,45 @@ struct Session {
     };
 
     std::optional<Open> open;
-    Time resting_until;                   ///< the end of the pause before the next request
-    std::optional<Problem> problem;       ///< cleared once it is synced, unless it has lied
-    std::uint32_t failures = 0;           ///< since it was last synced
-    std::uint32_t stalls = 0;             ///< replies since then that brought the wallet no further
-    std::uint32_t failed_ancestries = 0;  ///< proofs in a row whose block is not on the chain
-    Uint256 claimed;                      ///< the most work that it has claimed for its chain
-    bool is_ahead = false;  ///< it claims more work than a synced server has, and is not synced
-    Duration ahead_for;     ///< shrinks while it is not ahead; too long counts as withholding
+    Time resting_until;  ///< the end of the pause before the next request
+
+    // The server's faults. Being synced clears the first three, except a lie.
+    std::optional<Problem> problem;
+    std::uint32_t failures = 0;
+    std::uint32_t stalls = 0;             ///< replies that brought the wallet no further
+    std::uint32_t failed_ancestries = 0;  ///< failures in a row to link an old block to the chain
+
+    // A server that claims more work for too long, and does not deliver it, withholds blocks.
+    Uint256 claimed;        ///< the most chain work that the server has claimed
+    bool is_ahead = false;  ///< it is not synced, and claims more work than a synced server has
+    Duration ahead_for;     ///< grows while `is_ahead`, and otherwise shrinks
     Time watched_at;        ///< when `is_ahead` and `ahead_for` were last set
 
-    /// When it last proved or accepted a payment of the wallet.
+    /// When the server last proved or accepted a payment of the wallet.
     std::optional<Time> payment_at;
-    bool lacks_news = false;  ///< its release cannot add headers and payments to a status
+    bool lacks_news = false;  ///< the server is too old to send headers and payments with a status
 
-    std::optional<Status> status;  ///< its last one; empty after a failure
-    Time status_at;  ///< when the request was sent; the reply may have waited during a sleep
-    KeyCounts status_keys{};     ///< the keys that this request covered
-    bool is_status_old = false;  ///< the wallet must ask for a new status first
-    /// What its mempool held before its last block, until the wallet has read that block.
+    std::optional<Status> status;  ///< the latest one; empty after a failure
+    Time status_at;                ///< when the wallet asked for `status`
+    KeyCounts status_keys{};       ///< the keys that `status` covers
+    bool is_status_old = false;    ///< the wallet must ask for a new status first
+    /// The server's mempool before its last block. It counts until the wallet has read that block.
     std::map<TransactionId, Transaction> leaving;
+
+    // How the server's chain relates to the wallet's.
     BlockName shared;                   ///< the newest block that is known to be on both chains
-    bool lacks_our_tip = false;         ///< when it gave its status
-    std::optional<HeaderChain> branch;  ///< its fork, while the wallet does not follow that
-    Height fork;                        ///< where the branch began
-    /// Its checked epochs. While they differ from the wallet's, its headers go to `branch`.
+    bool lacks_our_tip = false;         ///< according to `status`
+    std::optional<HeaderChain> branch;  ///< the server's fork, until the wallet switches to it
+    Height fork;                        ///< where `branch` began
+    /// The server's verified epochs. While they differ from the wallet's, headers go to `branch`.
     std::optional<Epochs> epochs;
-    bool needs_consent = false;  ///< the wallet follows its branch only if the owner accepts that
+    bool needs_consent = false;  ///< the wallet switches to `branch` only if the owner agrees
     std::optional<KeyScan> scan;
-    std::optional<Synced> synced;  ///< the last one
-    /// It is known to have proved each stored payment of the chain below this height.
+    std::optional<Synced> synced;  ///< the latest one
+    /// A cache: below this height, the server has proved all of the wallet's confirmed payments.
     mutable Height told_below;
 
-    /// Its last answer to the question which other servers it knows of (GetServers).
+    /// The server's last list of other servers (GetServers).
     struct Listed {
         Time at;
         EpochId epoch;  ///< of the wallet
@@ -82,9 +88,9 @@ struct Session {
     };
     std::optional<Listed> listed;
 
-    // The payments that the wallet has submitted to it since its last block.
-    std::set<TransactionId> offered;
-    std::set<TransactionId> accepted;              ///< since its last status
+    // The wallet's payments that it has submitted to the server.
+    std::set<TransactionId> offered;               ///< since the server's last block
+    std::set<TransactionId> accepted;              ///< since the server's last status
     std::map<TransactionId, std::string> refused;  ///< each with the name of the rule
 
     [[nodiscard]] bool has_lied() const { return problem && is_lie(problem->kind); }

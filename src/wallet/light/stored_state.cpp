@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The codec of the light wallet file. `light_file` and `read_file` give the order of the parts;
-// later versions append parts. A large wallet has two files: a whole one, the *base*, and one with
-// the changes since then. The strings name fields in error messages. `told` has the payments that a
-// server has proved, and `born` is the height up to which no block but genesis pays the wallet.
+// The codec of the light file. Start at `encode_file` and `decode_file`, which order the parts.
+// A large wallet is saved as a full snapshot, the *base*, and a *delta* with the changes since.
+// Both have the same format; a null `delta` means a full file. Strings name fields in errors.
 #include "wallet/light/stored_state.hpp"
 
 #include <algorithm>
@@ -18,12 +17,13 @@ namespace {
 /// The payments that a file has, in the order of their ids.
 using Listed = std::vector<const PaymentFacts*>;
 
-void write_server(Encoder& out, const KnownServer& server, const RecentChanges* only) {
+/// Writes a server and its scan progress. `told` has the ids of the payments that it has proved.
+void write_server(Encoder& out, const KnownServer& server, const RecentChanges* delta) {
     out.text(server.url);
     out.fields(server.keys[0], server.keys[1], server.height.value);
     std::vector<TransactionId> told;
-    for (const TransactionId& id : only == nullptr ? server.told : only->payments)
-        if (only == nullptr || server.told.contains(id)) told.push_back(id);
+    for (const TransactionId& id : delta == nullptr ? server.told : delta->payments)
+        if (delta == nullptr || server.told.contains(id)) told.push_back(id);
     out.size(told.size());
     for (const TransactionId& id : told) out.raw(id.view());
 }
@@ -40,9 +40,8 @@ KnownServer read_server(Decoder& in) {
 
 void write_payment(Encoder& out, const PaymentFacts& payment) {
     encode(out, payment.transaction);
-    out.fields(static_cast<std::uint32_t>(
-                   unix_seconds(payment.sightings.empty() ? payment.offered_at : payment.seen_at)),
-               payment.seen_height.value);
+    const Time time = payment.sightings.empty() ? payment.offered_at : payment.seen_at;
+    out.fields(static_cast<std::uint32_t>(unix_seconds(time)), payment.seen_height.value);
     write_flag(out, payment.is_abandoned);
     out.size(payment.sightings.size());
     for (const Sighting& seen : payment.sightings)
@@ -60,7 +59,7 @@ PaymentFacts read_payment(Decoder& in) {
                         from.fixed<BlockHash>("block hash"), from.u32("time")};
     };
     for (const Sighting& seen : read_list(in, "block count", SIZE_MAX, read_sighting)) {
-        // In another order, inserting would take quadratic time.
+        // Sightings must ascend, or inserting them would take quadratic time.
         if (!payment.sightings.empty() && seen <= *payment.sightings.rbegin()) {
             in.fail(DecodeReason::bad_value, "block count");
             break;
@@ -70,7 +69,7 @@ PaymentFacts read_payment(Decoder& in) {
     return payment;
 }
 
-/// An *excerpt* keeps only some outputs of another's long payment, so its hash is not its id.
+/// An excerpt lacks outputs, so its id and the outputs' original positions must be stored, too.
 void write_excerpt(Encoder& out, const PaymentFacts& excerpt) {
     write_payment(out, excerpt);
     out.raw(excerpt.id.view());
@@ -98,7 +97,7 @@ void read_payments(Decoder& in, std::string_view field, PaymentFacts (*read)(Dec
     }
 }
 
-/// Writes the records that the file has had since version 1. A *note* is the text of a label.
+/// Writes the idempotency records (`orders`), and then the labels ("notes") of each kind.
 void write_orders_and_notes(Encoder& out, const WalletRecords& records) {
     out.size(records.orders.size());
     for (const auto& [key, each] : records.orders)
@@ -171,8 +170,9 @@ void read_requests(Decoder& in, WalletRecords& records) {
     }
 }
 
-/// Writes each server's origin and silence, the signers' notices, and what the user has removed.
-void write_club(Encoder& out, const StoredState& stored) {
+/// Writes how each server was learned and when it stopped answering, then the signers' notices,
+/// and then the servers that the user has removed.
+void write_club_servers(Encoder& out, const StoredState& stored) {
     for (const KnownServer& server : stored.servers) {
         out.fields(static_cast<std::uint8_t>(server.source),
                    static_cast<std::uint32_t>(unix_seconds(server.silent_at)));
@@ -185,7 +185,7 @@ void write_club(Encoder& out, const StoredState& stored) {
     for (const PublicKey& key : stored.club.removed_keys) out.fields(key);
 }
 
-void read_club(Decoder& in, StoredState& stored) {
+void read_club_servers(Decoder& in, StoredState& stored) {
     using Source = KnownServer::Source;
     for (KnownServer& server : stored.servers) {
         // The second argument is the largest valid value, so `new_notice` must be the last Source.
@@ -202,9 +202,8 @@ void read_club(Decoder& in, StoredState& stored) {
         stored.club.removed_keys.insert(in.fixed<PublicKey>("removed key"));
 }
 
-/// Returns a little more than the size of a whole light file. A buffer that doubles instead needs
-/// up to three times the file's size. A wrong estimate costs only memory.
-std::size_t room_for(const StoredState& stored, std::size_t heights) {
+/// Estimates a full file's size, to reserve its buffer. Growing would need thrice the memory.
+std::size_t estimated_size(const StoredState& stored, std::size_t heights) {
     constexpr std::size_t payment_bytes = 10 + 44;  // beside its transaction, with one sighting
     constexpr std::size_t record_bytes = 128;
     constexpr std::size_t other_bytes = 262'144;
@@ -219,25 +218,25 @@ std::size_t room_for(const StoredState& stored, std::size_t heights) {
     return bytes + bytes / 32 + other_bytes;
 }
 
-/// Returns a whole light file or, given `only`, one with the changes since a base. With `is_cache`
-/// it omits the records, because the wallet's database has them.
-Bytes light_file(const StoredState& stored, const RecentChanges* only) {
+/// Encodes a full light file, or only a delta. If `stored.is_cache` is set, it omits the records,
+/// because the wallet's database has them.
+Bytes encode_file(const StoredState& stored, const RecentChanges* delta) {
     Listed whole;
     Listed excerpts;
-    std::set<Height> heights;
+    std::set<Height> heights;  // of the blocks that the payments and servers refer to
     const auto list = [&](const PaymentFacts& payment) {
         (payment.is_excerpt() ? excerpts : whole).push_back(&payment);
         for (const Sighting& seen : payment.sightings) heights.insert(seen.height);
     };
-    if (only == nullptr) {
+    if (delta == nullptr) {
         for (const auto& [id, payment] : stored.payments) list(payment);
     } else {
-        for (const TransactionId& id : only->payments) list(stored.payments.at(id));
+        for (const TransactionId& id : delta->payments) list(stored.payments.at(id));
     }
     for (const KnownServer& server : stored.servers) heights.insert(server.height);
 
     Bytes bytes;
-    if (only == nullptr) bytes.reserve(room_for(stored, heights.size()));
+    if (delta == nullptr) bytes.reserve(estimated_size(stored, heights.size()));
     Encoder out{bytes};
     begin_file(out, light_file_magic, light_file_version);
     encode(out, stored.parameters);
@@ -245,35 +244,35 @@ Bytes light_file(const StoredState& stored, const RecentChanges* only) {
     encode_work(out, stored.least_work);
     stored.chain.encode(out, heights);
     out.size(stored.servers.size());
-    for (const KnownServer& server : stored.servers) write_server(out, server, only);
+    for (const KnownServer& server : stored.servers) write_server(out, server, delta);
     out.size(whole.size());
     for (const PaymentFacts* payment : whole) write_payment(out, *payment);
     const WalletRecords none;
-    const WalletRecords& all = only == nullptr ? stored.records : only->records;
-    const WalletRecords& records = stored.is_cache ? none : all;
+    const WalletRecords& wanted = delta == nullptr ? stored.records : delta->records;
+    const WalletRecords& records = stored.is_cache ? none : wanted;
     write_orders_and_notes(out, records);
     stored.chain.encode_weights(out);
     write_requests(out, records);
     write_flag(out, stored.is_cache);
     if (stored.finality) write_finality(out, *stored.finality);
-    write_club(out, stored);
+    write_club_servers(out, stored);
     write_flag(out, stored.ignores_crumbs);
     out.size(excerpts.size());
     for (const PaymentFacts* excerpt : excerpts) write_excerpt(out, *excerpt);
-    write_flag(out, only != nullptr);
-    if (only != nullptr) out.raw(only->base.view());
+    write_flag(out, delta != nullptr);
+    if (delta != nullptr) out.raw(delta->base.view());
     end_file(out, bytes);
     return bytes;
 }
 
-/// Reads one file. If it names a base, the result has only the recent payments and records.
-Result<StoredState, DecodeError> read_file(ByteView bytes) {
+/// Reads one file. If it is a delta, `recent` names its base, which the caller must add.
+Result<StoredState, DecodeError> decode_file(ByteView bytes) {
     Decoder in{bytes};
     const std::uint32_t version = read_beginning(in, bytes, light_file_magic, light_file_version);
     const Parameters parameters = decode_parameters(in);
     if (const auto error = in.error()) return unexpected{*error};
     const auto first_owner = in.fixed<PublicKeyHash>("first owner");
-    const Height born{in.u32("born")};
+    const Height born{in.u32("born")};  // the wallet's birthday: scanning starts after it
     StoredState stored{.parameters = parameters,
                        .first_owner = first_owner,
                        .least_work = decode_work(in),
@@ -294,7 +293,7 @@ Result<StoredState, DecodeError> read_file(ByteView bytes) {
     }
     if (parameters.is_signed()) stored.finality = read_finality(in, parameters);
     if (version > 2) {
-        read_club(in, stored);
+        read_club_servers(in, stored);
         stored.ignores_crumbs = read_flag(in, "ignores crumbs");
         read_payments(in, "excerpt count", read_excerpt, stored);
         if (read_flag(in, "has base")) stored.recent = {.base = in.fixed<Hash256>("base")};
@@ -308,7 +307,7 @@ Hash256 checksum_of(ByteView file) {
     return Decoder{file.last(Hash256::size_bytes)}.fixed<Hash256>("checksum");
 }
 
-/// Merges the base into `stored`, which has only the changes since then. The changes prevail.
+/// Merges the base into `stored`, which was read from a delta. Where they differ, the delta wins.
 void add_base(StoredState& stored, StoredState base) {
     RecentChanges& recent = stored.recent.value();
     for (auto& [id, payment] : stored.payments) {
@@ -342,13 +341,13 @@ StoredState new_state(const Network& network, const keys::Keyring& keyring, KeyA
                         : std::nullopt};
 }
 
-void encode(Encoder& out, const StoredState& stored) { out.raw(light_file(stored, nullptr)); }
+void encode(Encoder& out, const StoredState& stored) { out.raw(encode_file(stored, nullptr)); }
 
 Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes, ByteView base) {
-    auto stored = read_file(bytes);
+    auto stored = decode_file(bytes);
     if (!stored) return stored;
     if (stored->recent) {
-        auto earlier = read_file(base);
+        auto earlier = decode_file(base);
         if (!earlier || earlier->recent || checksum_of(base) != stored->recent->base) {
             Decoder in{bytes};
             in.fail(DecodeReason::bad_value, "base");
@@ -360,8 +359,10 @@ Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes, ByteVie
     return stored;
 }
 
+// Encodes a small wallet in full, and a large one as a delta. It also encodes a new base if the
+// caller's (`stored_base`) is missing or outdated, or if the delta has grown too long.
 SplitFile split(StoredState& stored, const std::optional<Hash256>& stored_base) {
-    if (stored.payments.size() <= payments_without_base_max) return {light_file(stored, nullptr)};
+    if (stored.payments.size() <= payments_without_base_max) return {encode_file(stored, nullptr)};
     std::optional<RecentChanges>& recent = stored.recent;
     const auto is_long = [](const RecentChanges& changes) {
         const WalletRecords& records = changes.records;
@@ -370,10 +371,10 @@ SplitFile split(StoredState& stored, const std::optional<Hash256>& stored_base) 
     };
     Bytes new_base;
     if (!recent || recent->base != stored_base || is_long(*recent)) {
-        new_base = light_file(stored, nullptr);
+        new_base = encode_file(stored, nullptr);
         recent = {.base = checksum_of(new_base)};
     }
-    return {light_file(stored, &*recent), recent->base, std::move(new_base)};
+    return {encode_file(stored, &*recent), recent->base, std::move(new_base)};
 }
 
 }  // namespace bezant::light

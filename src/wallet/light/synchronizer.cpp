@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The driver's side of a Synchronizer: it makes requests, takes replies, and keeps proved payments.
-// Each server has a Session with at most one open request. A *waiting* request is a long poll, and
-// a *rest* is the pause before the next request, which doubles with each failure, up to 32 s.
-// A *lead* is an untrusted server from a link. While no known server answers, it is asked where the
-// signers serve wallets. The *trimmer* cuts down other people's long payments, and drops spam.
+// The request loop of a Synchronizer, and how it stores proved payments. The driver sends what
+// `requests` returns, and reports each outcome to `answered` or `failed`. Each server has a Session
+// with at most one open request. With nothing else to ask, that is a long poll (`is_waiting`) for
+// the server's status: its tip, and the wallet's payments in its mempool.
 #include "wallet/light/synchronizer.hpp"
 
 #include <algorithm>
@@ -12,8 +11,9 @@ namespace bezant::light {
 
 namespace {
 
-constexpr Duration rest_max = seconds(32);
-/// A server that cannot hold a waiting request is asked at this interval.
+/// The pause after a failed request doubles from 1 s up to this.
+constexpr Duration backoff_pause_max = seconds(32);
+/// A server that cannot hold a long poll is asked at this interval.
 constexpr Duration polling_interval = seconds(5);
 
 /// Whether a long poll that began without pending payments has returned some.
@@ -28,10 +28,10 @@ bool has_new_payments(const Question& question, const Status& status) {
 Synchronizer::Synchronizer(StoredState& stored, keys::Keyring& keyring)
     : stored_(stored), keyring_(keyring), sessions_(stored_.servers.size()) {
     const keys::AccountKeys before = keyring_.keys();
-    // The keys may be from an earlier moment than the stored state.
+    // The keyring may be older than the stored payments, and the trimmer needs all paid keys.
     mark_keys();
     trimmer_.emplace(stored_, keyring_);
-    // The trimmer may have erased payments that `unmarked_` points to.
+    // Make `mark_keys` rebuild `unmarked_`, which may point to payments that the trimmer erased.
     if (trimmer_->has_trimmed_stored()) marked_key_count_ = 0;
     mark_keys();
     learn_genesis();
@@ -48,16 +48,17 @@ std::vector<Outgoing> Synchronizer::requests(Time now) {
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         Session& session = sessions_[i];
         watch_claim(server(i), now);
-        // A longer rest means that the clock was set back.
-        const bool rests = now < session.resting_until && session.resting_until - now <= rest_max;
+        // A pause above the maximum means that the clock was set back, so it is ignored.
+        const bool is_paused =
+            now < session.resting_until && session.resting_until - now <= backoff_pause_max;
         if (session.has_lied() || (session.open && !session.is_waiting())) continue;
-        // After a failure, a rest delays every request. Otherwise it delays only the long poll.
-        if (rests && !session.status) continue;
+        // A failure clears `status`. A pause then delays every request, otherwise only a long poll.
+        if (is_paused && !session.status) continue;
         auto question = next_question(server(i), now);
         auto* const status = question ? std::get_if<GetStatus>(&*question) : nullptr;
-        const bool only_waits = status != nullptr && status->seen;
-        if (!question || (only_waits && (session.open || rests))) continue;
-        if (only_waits) {
+        const bool is_long_poll = status != nullptr && status->seen;
+        if (!question || (is_long_poll && (session.open || is_paused))) continue;
+        if (is_long_poll) {
             session.resting_until = now + seconds(1);
             status->scanned = owners_for_news(server(i), now);
         }
@@ -69,8 +70,9 @@ std::vector<Outgoing> Synchronizer::requests(Time now) {
             {.number = requests_,
              .server = stored_.servers[i].url,
              .body = encoded(Request{stored_.parameters.genesis_hash, *std::move(question)}),
-             .is_waiting = only_waits});
+             .is_waiting = is_long_poll});
     }
+    // If no known server answers, ask servers from links (*leads*) for the signers' URLs.
     ask_leads(all, now);
     return all;
 }
@@ -81,7 +83,7 @@ void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         Session& session = sessions_[i];
         if (!session.open || session.open->number != request) continue;
-        const bool has_waited = session.is_waiting();
+        const bool was_long_poll = session.is_waiting();
         const Session::Open open = *std::exchange(session.open, std::nullopt);
         if (std::exchange(stored_.servers[i].silent_at, {}) != Time{}) has_changed_ = true;
         auto read = reply_from_bytes(reply.size() <= reply_bytes_max ? reply : ByteView{});
@@ -98,7 +100,7 @@ void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
             (!session.accepted.empty() || has_new_payments(open.question, *session.status)))
             session.resting_until =
                 std::min(session.resting_until, open.asked_at + milliseconds(50));
-        if (!verdict) end_without_answer(session, has_waited, verdict.error(), now);
+        if (!verdict) end_without_answer(session, was_long_poll, verdict.error(), now);
         if (std::holds_alternative<GetServers>(open.question)) return follow_notices();
     }
 }
@@ -125,12 +127,12 @@ void Synchronizer::end_without_answer(Session& session, bool has_waited, Problem
     session.resting_until = now + polling_interval;
 }
 
-// Records a failure, forgets the server's status, and begins a rest. After a transient problem, a
-// half-checked fork and a half-done scan continue later.
+// Records a failure, forgets the server's status, and backs off. After a transient problem, the
+// download of the server's fork (`branch`) and the scan for payments resume where they stopped.
 void Synchronizer::set_back(Session& session, Problem problem, Time now) {
     is_ledger_old_ = true;
     session.resting_until =
-        now + std::min(rest_max, seconds(1) * (1 << std::min(session.failures, 5U)));
+        now + std::min(backoff_pause_max, seconds(1) * (1 << std::min(session.failures, 5U)));
     ++session.failures;
     session.problem = std::move(problem);
     session.open.reset();
@@ -154,6 +156,7 @@ std::optional<Time> Synchronizer::next_request_at() const {
     return first;
 }
 
+// Whether the driver has no reply left to wait for. Long polls and failing servers do not count.
 bool Synchronizer::is_settled() const {
     const bool has_synced = !synced_servers(now_).empty();
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
@@ -166,6 +169,7 @@ bool Synchronizer::is_settled() const {
            std::ranges::none_of(leads_, [](const Lead& each) { return each.open.has_value(); });
 }
 
+// Drops the open requests and all pauses, as after the device has slept.
 void Synchronizer::wake() {
     for (Lead& lead : leads_) lead = {lead.url};
     for (Session& session : sessions_) {
@@ -189,6 +193,7 @@ void Synchronizer::rescan() {
     for (Session& session : sessions_) session = {};
 }
 
+// Called after keys were added or handed out, so that the servers are asked for their payments.
 void Synchronizer::follow_keys(bool has_lacked) {
     change_records();
     mark_keys();
@@ -200,6 +205,7 @@ void Synchronizer::follow_keys(bool has_lacked) {
     }
 }
 
+// Marks the stored state as unsaved, and the cached books (`ledger_`) as stale.
 void Synchronizer::change() {
     has_changed_ = true;
     is_ledger_old_ = true;
@@ -210,13 +216,14 @@ void Synchronizer::change(const PaymentFacts& stored) {
     note(stored);
 }
 
+// With `is_cache`, a database stores the records, so the state need not be saved.
 void Synchronizer::change_records() {
     has_changed_ = has_changed_ || !stored_.is_cache;
     is_ledger_old_ = true;
 }
 
-/// Passes a new or changed payment to the ledger's cache and to the list of `recent` changes. It
-/// lowers each `told_below`, the height below which a server has proved all stored payments.
+/// Passes a new or changed payment to the cached books, and lists it for the next save. A server
+/// may have omitted it, so the search for omissions (`told_below`) goes back to its height.
 void Synchronizer::note(const PaymentFacts& stored) {
     is_ledger_old_ = true;
     if (ledger_) ledger_->note(stored);
@@ -230,36 +237,36 @@ void Synchronizer::note(const PaymentFacts& stored) {
 /// Returns the stored payment; null if the wallet ignores it. The caller must call `change`.
 const PaymentFacts* Synchronizer::learn(PaymentFacts whole) {
     const bool is_marked = mark_keys_of(whole);
-    auto facts = trimmer_->trim(std::move(whole));
+    auto facts = trimmer_->trim(std::move(whole));  // drops spam, and cuts long payments of others
     if (!facts) return nullptr;
     const auto [entry, is_new] = stored_.payments.try_emplace(facts->id, *facts);
     PaymentFacts& known = entry->second;
-    bool has_news = is_new;
+    bool is_changed = is_new;
     if (known.is_excerpt() && known.output_indexes != facts->output_indexes) {
         known.transaction = std::move(facts->transaction);
         known.spent = std::move(facts->spent);
         known.output_indexes = std::move(facts->output_indexes);
-        has_news = true;
+        is_changed = true;
     }
     for (const Sighting& seen : facts->sightings) {
         // Two servers may give one payment of a block different positions.
         if (std::ranges::count(known.sightings, seen.block, &Sighting::block) > 0) continue;
         known.sightings.insert(seen);
-        has_news = true;
+        is_changed = true;
     }
     if (!is_marked) unmarked_.insert(&known);
-    if (has_news) note(known);
+    if (is_changed) note(known);
     return &known;
 }
 
-/// If a payment is in a confirming block, marks the keys that it pays as used, and returns true. A
-/// block above `firm_height` may have cost nearly no work, so it must not move the gap limit.
+/// If a payment is confirmed, marks the keys that it pays as used, and returns true. A block above
+/// `firm_height` may have cost nearly no work, so it confirms nothing yet.
 /// Marking a key may derive further keys, which the same payment may pay, so the loop repeats.
 bool Synchronizer::mark_keys_of(const PaymentFacts& payment) {
-    const auto counts = [&](const Sighting& seen) {
+    const auto confirms = [&](const Sighting& seen) {
         return seen.height <= chain().firm_height() && chain().has({seen.height, seen.block});
     };
-    if (std::ranges::none_of(payment.sightings, counts)) return false;
+    if (std::ranges::none_of(payment.sightings, confirms)) return false;
     for (std::size_t count = 0; count != keyring_.key_count();) {
         count = keyring_.key_count();
         for (const Output& output : payment.transaction.outputs)
@@ -268,10 +275,12 @@ bool Synchronizer::mark_keys_of(const PaymentFacts& payment) {
     return true;
 }
 
-/// Marks the keys of the payments that are confirmed by now. It reads all payments only if there
-/// are new keys, which an old payment may pay.
+/// Marks as used the keys that confirmed payments pay. Usually it checks only `unmarked_`, the
+/// payments that were unconfirmed last time. Any payment may pay a new key, so then it checks all.
 void Synchronizer::mark_keys() {
-    if (std::exchange(marked_key_count_, keyring_.key_count()) == keyring_.key_count()) {
+    const bool has_new_keys = marked_key_count_ != keyring_.key_count();
+    marked_key_count_ = keyring_.key_count();
+    if (!has_new_keys) {
         std::erase_if(unmarked_, [&](const PaymentFacts* each) { return mark_keys_of(*each); });
         return;
     }

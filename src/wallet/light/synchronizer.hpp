@@ -78,11 +78,11 @@ public:
     void change();
     /// Call this form after an element of StoredState::payments was added or changed.
     void change(const PaymentFacts& stored);
-    /// Call this after records (labels, requests, orders) or keys have changed. If a database has
-    /// them (StoredState::is_cache), the state need not be stored, and only the books go stale.
+    /// Call this form after records or keys have changed. It asks to store the state only if no
+    /// database keeps those (StoredState::is_cache).
     void change_records();
     /// Call this after keys were added or handed out, so that servers are asked for their payments.
-    /// If keys within the gap limit were missing (`has_lacked`), no server is synced until asked.
+    /// Set `has_lacked` if keys within the gap limit were missing; all servers must then sync anew.
     void follow_keys(bool has_lacked = false);
 
     // Servers (synchronizer_servers.cpp). The wallet adds and removes signers' servers by itself.
@@ -133,21 +133,25 @@ public:
 
     // Signed networks (synchronizer_signing.cpp).
 
-    /// Fetches the chain of the epoch that the owner has named. If it needs her consent, as after a
-    /// forced handover, the wallet only checks it, for `handover`. An empty name cancels this.
+    /// Fetches and checks the chain of the epoch that the owner has named; an empty name cancels.
+    /// If it needs her consent, as after a forced handover, the wallet does not follow it yet.
     void consider(const std::string& epoch);
-    /// Returns the terms; nothing until that chain is checked, or if it needs no consent.
+    /// Returns what she must consent to; nothing until that chain is checked, or if none is needed.
     [[nodiscard]] std::optional<HandoverTerms> handover() const;
-    /// Follows that chain, unless it undoes more payments than the `undone` that she was shown.
+    /// Follows that chain. Fails if it undoes more payments than `undone`, the number she has seen.
     [[nodiscard]] Result<void> accept_handover(std::size_t undone);
-    /// Returns the terms of leaving the last forced handover, if the chain has one.
+    /// Returns what `withdraw_handover` would do; nothing if the chain has no forced handover.
     [[nodiscard]] std::optional<HandoverTerms> withdrawal() const;
-    /// Leaves that handover, which must exist, and fetches the earlier signers' chain anew.
+    /// Undoes the last forced handover, which must exist, and fetches the old signers' chain again.
     void withdraw_handover();
     /// Returns the proof that signers have signed two blocks for one height, if the wallet has one.
     [[nodiscard]] std::optional<ConflictProof> proof() const;
 
 private:
+    // With each server the wallet repeats one cycle. It asks for the *status* (tip and mempool),
+    // fetches missing headers, *scans* the new blocks for its payments, submits its waiting ones,
+    // and then long-polls the status. `next_question` picks the request; `take` checks the reply.
+
     /// A checked chain that waits for the owner's consent.
     struct Offer {
         HeaderChain chain;
@@ -155,7 +159,7 @@ private:
         Height fork;
     };
 
-    /// A server that a link names. Anybody may have written the link.
+    /// A server from `note_leads`. It is not trusted, because anybody may have written the link.
     struct Lead {
         std::string url;
         std::optional<std::uint64_t> open{};  ///< the number of its request
@@ -163,7 +167,7 @@ private:
         bool is_done = false;                 ///< until `wake`
     };
 
-    /// One server, as the wallet remembers it and as it knows it now.
+    /// One server's stored state, and what it has said since the wallet started.
     struct Server {
         KnownServer& known;
         Session& session;

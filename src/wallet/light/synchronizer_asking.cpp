@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a light wallet asks a server next: its status, then headers, then the payments of the
-// wallet's keys (a *scan*). Then the wallet submits pending payments, and at last long-polls. An
-// *owner* is the hash of a public key. `session.open` is the server's unanswered request. No
-// block up to the height `born`, except genesis, pays the wallet. A chain with less work than
-// `least_work` confirms nothing, so it is not scanned.
+// Chooses a light wallet's next request to a server (`next_question`). The wallet asks, in order:
+//   1. for the status: the server's tip, and the wallet's payments in its mempool;
+//   2. for headers, and then for the payments of its keys, a *scan* (`reading_question`);
+//   3. for news, by a long poll, once it has submitted its pending payments (`closing_question`).
+// No block up to the height `born`, except genesis, pays the wallet, so scans start above it. They
+// wait until the chain has `least_work`. A server is *synced* once step 2 is complete.
 #include <algorithm>
 
 #include "wallet/books/node_policy.hpp"
@@ -20,9 +21,9 @@ constexpr std::int64_t claim_forgetting_factor = 20;
 /// A wallet expects a payment for this long after another payment, or after a payment request.
 constexpr Duration expectation_span = seconds(600);
 
-/// Returns the chain, cut below the first handover that only one of the two histories has. A server
-/// then has to show the block of each of its further handovers. Otherwise it could let new signers
-/// sign on top of blocks that their handover has undone, and the owner would not be told of those.
+/// Returns the chain, cut below the first handover in which the wallet and a server differ, so the
+/// server must send the headers from there. Otherwise it could let new signers build on blocks that
+/// their handover has undone, and the user would not learn that those are undone.
 HeaderChain without_other_handovers(HeaderChain chain, const Epochs& own, const Epochs& theirs) {
     const auto [mine, other] = std::ranges::mismatch(
         own.handovers(), theirs.handovers(), {}, &Certificate::decision, &Certificate::decision);
@@ -37,8 +38,8 @@ HeaderChain without_other_handovers(HeaderChain chain, const Epochs& own, const 
 
 }  // namespace
 
-// Blames a server that claims more work for too long. The wallet goes on asking it, because it may
-// be honest and slow. The times add up, or else it could begin a new claim after each block.
+// Reports a server that claims more work for too long without sending the headers. It may only be
+// slow, so the wallet goes on asking it. The time accumulates, or each new claim would reset it.
 void Synchronizer::watch_claim(Server server, Time now) {
     Session& session = server.session;
     const Duration passed = std::max(Duration{}, now - std::exchange(session.watched_at, now));
@@ -54,12 +55,13 @@ void Synchronizer::watch_claim(Server server, Time now) {
 
 std::optional<Question> Synchronizer::next_question(Server server, Time now) {
     const Session& session = server.session;
-    if (!session.status || session.is_status_old) return status_question(session, false);
+    if (!session.status || session.is_status_old) return status_question(session, /*waits=*/false);
     if (auto question = reading_question(server)) return question;
     return closing_question(server, now);
 }
 
-/// Returns the next question for what the server's status promises: headers, and then payments.
+/// Asks for headers if the server has more work, or a handover that the user must decide on.
+/// Otherwise asks for payments. Returns nothing once the wallet has read all.
 std::optional<Question> Synchronizer::reading_question(Server server) {
     Session& session = server.session;
     if (session.status->work > chain().tip().work || session.needs_consent)
@@ -74,26 +76,27 @@ std::optional<Question> Synchronizer::reading_question(Server server) {
 std::vector<PublicKeyHash> Synchronizer::owners_for_news(Server server, Time now) const {
     const Session& session = server.session;
     const KeyCounts all = watched();
-    if (!stored_.finality || session.lacks_news || !is_scanned(server.known) ||
-        all[0] + all[1] > owners_max)
+    const bool server_can_add_proofs = stored_.finality && !session.lacks_news;
+    if (!server_can_add_proofs || !is_scanned(server.known) || all[0] + all[1] > owners_max)
         return {};
     const auto is_recent = [&](Time at) { return now - at < expectation_span; };
-    const bool expects =
+    const bool expects_payment =
         (session.payment_at && is_recent(*session.payment_at)) ||
         std::ranges::any_of(stored_.records.requests, [&](const auto& each) {
             return each.second.is_standing || is_recent(from_unix_seconds(each.second.time));
         });
-    return expects ? owners_between({}, all) : std::vector<PublicKeyHash>{};
+    return expects_payment ? owners_between({}, all) : std::vector<PublicKeyHash>{};
 }
 
 // Runs once the server has delivered all that its status promises, and may mark it as synced.
 // Returns a payment to submit, a request for the list of servers, or the next status request.
 std::optional<Question> Synchronizer::closing_question(Server server, Time now) {
     Session& session = server.session;
+    // Payments that left the mempool counted as waiting until their block was read, as it now is.
     if (!std::exchange(session.leaving, {}).empty()) is_ledger_old_ = true;
     // The scan may have added keys that the last status did not cover. The mempool may pay them.
     if (session.status_keys != watched_in_mempool() && !is_synced(session, now))
-        return status_question(session, false);
+        return status_question(session, /*waits=*/false);
     if (!session.open && has_forged(session)) {
         set_back(session, problem_of(ProblemKind::forged_payment, server.known.url), now);
         return std::nullopt;
@@ -102,7 +105,8 @@ std::optional<Question> Synchronizer::closing_question(Server server, Time now) 
         session.synced = {.asked_at = session.status_at, .height = session.shared.height};
     if (auto question = offer(session, now)) return question;
 
-    if (session.claimed > chain().tip().work) {
+    const bool has_undelivered_work = session.claimed > chain().tip().work;
+    if (has_undelivered_work) {
         session.problem = problem_of(ProblemKind::withholds, server.known.url);
         session.failures = std::max(session.failures, 1U);
     } else {
@@ -115,8 +119,8 @@ std::optional<Question> Synchronizer::closing_question(Server server, Time now) 
     return status_question(session, now - session.status_at <= age_max);
 }
 
-// A request names at most `owners_max` keys: the newest of the receiving and of the change branch.
-// Older addresses of standing (reusable) payment requests replace up to a twentieth of them.
+// The request names at most `owners_max` keys: the newest receiving keys and change keys. Older
+// keys of standing requests replace up to a twentieth of them. With `waits` it is a long poll.
 GetStatus Synchronizer::status_question(const Session& session, bool waits) const {
     const KeyCounts end = watched_in_mempool();
     KeyCounts first{};
@@ -130,7 +134,7 @@ GetStatus Synchronizer::status_question(const Session& session, bool waits) cons
         if (path && path->index < first.front() && replaced < owners_max / 20)
             question.owners[replaced++] = owner;
     }
-    if (stored_.finality) question.shown = shown();
+    if (stored_.finality) question.shown = shown();  // epoch and certificates, to compare
     if (!waits) return question;
     std::vector<TransactionId> ids;
     for (const Transaction& payment : session.status->waiting)
@@ -161,7 +165,8 @@ std::optional<Question> Synchronizer::payments_question(Server server) {
     if (!scan) scan = next_scan(server);
     if (!scan) return std::nullopt;
     if (!scan->page.empty()) {
-        // The hash of this payment's block is not kept, so ask for the headers up to a known hash.
+        // A received payment is in a block whose hash the wallet has not kept. The headers from
+        // there to the next known hash prove that the block is on the chain.
         const ProvenPayment& payment = scan->page.front();
         return GetHeaders{.after = {payment.height, block_hash(payment.header)},
                           .count = chain().next_known(payment.height).value - payment.height.value};
@@ -169,38 +174,39 @@ std::optional<Question> Synchronizer::payments_question(Server server) {
     return scan->pages.question();
 }
 
-// Keys that the server was never asked for are scanned first, up to the height that the older keys
-// have reached. Then all keys are scanned up to the newest block that both chains share.
+// The server has been asked for `known.keys` up to `known.height`. Any newer keys are first scanned
+// up to that height. Then all keys are scanned up to the newest block that both chains share.
 std::optional<KeyScan> Synchronizer::next_scan(Server server) {
     if (chain().tip().work < stored_.least_work) return std::nullopt;
     KnownServer& known = server.known;
     const KeyCounts all = watched();
     const BlockName& shared = server.session.shared;
-    const auto scan = [&](Height after, const BlockName& last, const KeyCounts& from) {
-        return KeyScan{{owners_between(from, all), after, last}, all};
+    const auto scan = [&](Height after, const BlockName& last, const KeyCounts& first_keys) {
+        return KeyScan{{owners_between(first_keys, all), after, last}, all};
     };
     if (known.height <= stored_.born) {
-        known.keys = all;
+        known.keys = all;  // nothing is scanned yet, so no key has to catch up
     } else if (!owners_between(known.keys, all).empty()) {
         const auto hash = chain().hash_at(known.height);
         if (!hash || shared.height < known.height) return std::nullopt;
         return scan(stored_.born, {known.height, *hash}, known.keys);
     }
-    const Height done = std::max(known.height, stored_.born);
-    return shared.height > done ? std::optional{scan(done, shared, {})} : std::nullopt;
+    const Height scanned = std::max(known.height, stored_.born);
+    return shared.height > scanned ? std::optional{scan(scanned, shared, {})} : std::nullopt;
 }
 
-/// Returns the next stored, unconfirmed payment that the server lacks, each once per block.
+/// Submits the next stored, unconfirmed payment that the server lacks. Each is tried once a block.
 std::optional<Question> Synchronizer::offer(Session& session, Time now) const {
     if (!session.synced) return std::nullopt;
-    std::set<TransactionId> held;
-    for (const Transaction& payment : session.status->waiting) held.insert(transaction_id(payment));
+    std::set<TransactionId> in_mempool;
+    for (const Transaction& payment : session.status->waiting)
+        in_mempool.insert(transaction_id(payment));
     for (const PaymentFacts* payment : payments_to_offer(books(), now)) {
         const auto kept = stored_.payments.find(payment->id);
         const bool is_in_block = std::ranges::any_of(payment->sightings, [&](const Sighting& seen) {
             return chain().has({seen.height, seen.block});
         });
-        if (kept == stored_.payments.end() || is_in_block || held.contains(payment->id) ||
+        if (kept == stored_.payments.end() || is_in_block || in_mempool.contains(payment->id) ||
             payment->transaction.is_coinbase() || payment->is_abandoned || payment->is_excerpt())
             continue;
         if (session.offered.insert(payment->id).second) return Submit{kept->second.transaction};
@@ -220,9 +226,9 @@ KeyCounts Synchronizer::watched() const {
     return counts;
 }
 
-// Returns how many keys a status request covers. Long polls are frequent, and a server keeps their
-// owners in memory. So they reach only a little beyond the address that the wallet may hand out
-// next, and a payment to a later address is seen only in its block. Branch 0 is for receiving.
+// Returns how many keys a status request covers: only a few beyond the next address to hand out,
+// because a server keeps them in memory for frequent long polls. A payment to a later address is
+// seen only in its block. A wallet may skip some receiving addresses (branch 0), so those count.
 KeyCounts Synchronizer::watched_in_mempool() const {
     KeyCounts counts = watched();
     for (std::size_t i = 0; i < counts.size(); ++i) {
@@ -246,10 +252,10 @@ std::vector<PublicKeyHash> Synchronizer::owners_between(KeyCounts first, KeyCoun
 /// Whether the server was asked for the payments of all watched keys, up to the wallet's tip.
 bool Synchronizer::is_scanned(const KnownServer& server) const {
     const KeyCounts all = watched();
+    const bool covers_all_keys =
+        server.height <= stored_.born || (server.keys[0] >= all[0] && server.keys[1] >= all[1]);
     return std::max(server.height, stored_.born) == chain().tip().height() &&
-           chain().tip().work >= stored_.least_work &&
-           (server.height <= stored_.born ||
-            (server.keys[0] >= all[0] && server.keys[1] >= all[1]));
+           chain().tip().work >= stored_.least_work && covers_all_keys;
 }
 
 }  // namespace bezant::light

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// A *lead* is an untrusted server that a link names. If its own servers are silent, a wallet of a
-// signed network asks each lead who signs now (GetStatus), and then for their URLs (GetServers).
-// It tells a lead no address, and adds only URLs that those signers have signed.
+// Finds new servers for a wallet of a signed network when none of its own answers. A *lead* is an
+// untrusted server that a link names. The wallet asks each lead for the current signers
+// (GetStatus), and then for their URLs (GetServers). It reveals no address to a lead, and adds only
+// URLs that those signers have signed.
 #include <algorithm>
 
 #include "wallet/light/synchronizer.hpp"
@@ -11,7 +12,7 @@ namespace bezant::light {
 namespace {
 
 constexpr std::size_t leads_max = 4 * servers_max;
-/// A server that has not answered its first request for so long may be off.
+/// How long the wallet waits for its own servers before it asks the leads.
 constexpr Duration silence_before_leads = seconds(2);
 
 }  // namespace
@@ -28,30 +29,31 @@ void Synchronizer::note_leads(const Link& link) {
     std::ranges::for_each(link.further_servers, note);
 }
 
-// Leads are asked only while no server has a fresh status, and each has failed or is slow. They are
-// not asked until the wallet has reached the epoch named in the link by which it joined
-// (`invited`), because the signers that it knows before then may be retired ones.
+// Appends the next request to each lead, if the wallet's own servers are all down or slow.
 void Synchronizer::ask_leads(std::vector<Outgoing>& requests, Time now) {
     leads_due_at_.reset();
     for (Lead& lead : leads_)
         if (!is_new_url(lead.url)) lead = {.url = lead.url, .is_done = true};
-    if (std::ranges::all_of(leads_, &Lead::is_done) || !stored_.finality.value().invited.empty())
-        return;
+    if (std::ranges::all_of(leads_, &Lead::is_done)) return;
+    // Until the wallet has reached the epoch of its invitation, it may know only retired signers.
+    if (!stored_.finality.value().invited.empty()) return;
     Time due_at;
     for (const Session& session : sessions_) {
-        if (session.status && !session.is_status_old) return;
-        if (session.failures == 0 && session.open)
+        if (session.status && !session.is_status_old) return;  // this server works
+        const bool may_still_answer = session.failures == 0 && session.open;
+        if (may_still_answer)
             due_at = std::max(due_at, session.open->asked_at + silence_before_leads);
     }
     if (due_at > now) leads_due_at_ = due_at;
     const BlockHash& genesis = stored_.parameters.genesis_hash;
     for (Lead& lead : leads_) {
-        if (lead.open || lead.is_done || (leads_due_at_ && !lead.signers)) continue;
+        const bool is_too_early_to_start = leads_due_at_ && !lead.signers;
+        if (lead.open || lead.is_done || is_too_early_to_start) continue;
         const GetStatus status{.locator = {{Height{0}, genesis}},
                                .owners = {},
                                .seen = {},
                                .shown = {{stored_.finality.value().epochs.current().id, {}}}};
-        lead.open = ++requests_;
+        lead.open = ++requests_;  // the number of its outstanding request
         requests.push_back({.number = requests_,
                             .server = lead.url,
                             .body = encoded(Request{genesis, lead.signers ? Question{GetServers{}}
@@ -77,8 +79,8 @@ void Synchronizer::take_from_lead(std::uint64_t request, ByteView reply) {
     }
 }
 
-/// Returns the signers that a lead's handovers reach from the wallet's epoch, or nothing if one of
-/// them is forced: anybody can make a forced handover, and the keys before it may be stolen.
+/// Follows a lead's handovers from the wallet's epoch, and returns the current signers. Returns
+/// nothing if a handover is forced: anybody can make one, and the keys before it may be stolen.
 std::optional<Signers> Synchronizer::signers_shown_in(const Status& status) const {
     const Epochs& own = stored_.finality.value().epochs;
     if (!status.signing) return std::nullopt;
@@ -90,18 +92,18 @@ std::optional<Signers> Synchronizer::signers_shown_in(const Status& status) cons
     return theirs->current().signers;
 }
 
-// Adds the servers of the signers' valid notices. A full list drops a signer's server that has no
-// status. The notices are not stored, because the wallet may not have reached their signers' epoch.
-// It gets them again from the first server that brings it to that epoch.
+// Adds the servers of the signers' valid notices. The notices themselves are not stored, because
+// the wallet may not have reached their epoch. It fetches them again when it has.
 void Synchronizer::add_signed_servers(const Signers& signers, const Servers& reply) {
-    const std::map<PublicKey, ServerNotice>& kept = stored_.club.notices;
-    std::set<PublicKey> seen;
+    const std::map<PublicKey, ServerNotice>& stored_notices = stored_.club.notices;
+    std::set<PublicKey> seen_signers;
     for (const ServerNotice& notice : reply.notices) {
-        if (!position_in(signers, notice.key) || !seen.insert(notice.key).second ||
-            !may_add_unasked(notice) ||
-            (kept.contains(notice.key) && kept.at(notice.key).number > notice.number) ||
-            !notice.is_valid(stored_.parameters.genesis_hash))
-            continue;
+        if (!position_in(signers, notice.key) || !seen_signers.insert(notice.key).second) continue;
+        if (!may_add_unasked(notice)) continue;
+        const bool is_outdated = stored_notices.contains(notice.key) &&
+                                 stored_notices.at(notice.key).number > notice.number;
+        if (is_outdated || !notice.is_valid(stored_.parameters.genesis_hash)) continue;
+        // If the list is full, evict the last server that came from a notice and has no status.
         for (std::size_t i = stored_.servers.size(); i > 0 && stored_.servers.size() == servers_max;
              --i)
             if (stored_.servers[i - 1].source == KnownServer::Source::notice &&

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which servers a light wallet has. A server learns the wallet's addresses, so only the owner and
-// the signers, whom she trusts with the ledger, can add one. A signer does so with a *notice*: its
-// server's URL, signed. `stored_.servers` and `sessions_` are parallel lists.
+// The part of Synchronizer that keeps the list of servers. A server learns the wallet's addresses,
+// so only the user (`Source::owner`) or a signer's notice can add one. Other URLs are only offered
+// to the user. `sessions_[i]` is the live state of `stored_.servers[i]`.
 #include <algorithm>
 
 #include "wallet/light/synchronizer.hpp"
@@ -14,8 +14,8 @@ using Source = KnownServer::Source;
 
 /// An open wallet asks each server for its list of servers at this interval.
 constexpr Duration listing_interval = seconds(300);
-/// A request that fails after at least this time is a *silence*. A quicker failure, such as a
-/// refused connection, has not held the wallet up.
+/// A server counts as *silent* if a request fails after at least this time. A quicker failure, such
+/// as a refused connection, does not delay the wallet.
 constexpr Duration silence_min = seconds(1);
 /// After this time the wallet waits for a silent server again, which may be merely slow.
 constexpr Duration silence_memory = seconds(3'600);
@@ -38,6 +38,7 @@ Result<void> Synchronizer::add_server(const Link& link) {
         if (std::exchange(known->source, Source::owner) != Source::owner) change();
         return {};
     }
+    // If the list is full, evict the last server that the user did not add.
     for (std::size_t i = servers.size(); i > 0 && servers.size() == servers_max; --i)
         if (servers[i - 1].source != Source::owner) erase_server(i - 1);
     if (servers.size() == servers_max) {
@@ -53,6 +54,7 @@ Result<void> Synchronizer::add_server(const Link& link) {
     return {};
 }
 
+// Also remembers the URL and its signers, so that a notice does not add the server again.
 void Synchronizer::remove_server(std::string_view url) {
     const auto found = std::ranges::find(stored_.servers, url, &KnownServer::url);
     if (found == stored_.servers.end()) return;
@@ -75,6 +77,7 @@ void Synchronizer::erase_server(std::size_t index) {
     change();
 }
 
+// Returns the URLs that the user could add, among `named` and those that servers have listed.
 std::vector<std::string> Synchronizer::offered_servers(std::vector<std::string> named) const {
     for (const Session& session : sessions_) {
         if (session.listed && !session.has_lied())
@@ -107,14 +110,14 @@ void Synchronizer::acknowledge_servers() {
 // Whether to ask a server for its list of servers. The wallet does not ask until it has reached the
 // epoch that its invitation names, because the signers of earlier epochs may have retired.
 bool Synchronizer::is_list_due(const Session& session, Time now) const {
-    const std::optional<Finality>& own = stored_.finality;
-    if (!own || !own->invited.empty() || !is_synced(session, now)) return false;
-    return !session.listed || session.listed->epoch != own->epochs.current().id ||
+    const std::optional<Finality>& finality = stored_.finality;
+    if (!finality || !finality->invited.empty() || !is_synced(session, now)) return false;
+    return !session.listed || session.listed->epoch != finality->epochs.current().id ||
            now - session.listed->at >= listing_interval;
 }
 
-/// Stores the newest valid notice of each present signer. The URLs of other keys are only listed,
-/// for `offered_servers`.
+/// Handles a server's list of notices. It stores the newest valid notice of each present signer. It
+/// also collects the URLs for `offered_servers`, even the unverified ones of non-signers.
 void Synchronizer::take_servers(Session& session, const Servers& reply) {
     const Epoch& epoch = stored_.finality.value().epochs.current();
     std::map<PublicKey, ServerNotice>& kept = stored_.club.notices;
@@ -123,7 +126,7 @@ void Synchronizer::take_servers(Session& session, const Servers& reply) {
         const bool is_newer =
             !kept.contains(notice.key) || kept.at(notice.key).number < notice.number;
         if (!is_newer) {
-            if (kept.at(notice.key) != notice) continue;
+            if (kept.at(notice.key) != notice) continue;  // superseded
         } else if (position_in(epoch.signers, notice.key)) {
             if (!notice.is_valid(stored_.parameters.genesis_hash)) continue;
             kept[notice.key] = notice;
@@ -153,7 +156,9 @@ void Synchronizer::follow_notices() {
         const auto replaces_it = [&](const Session& other) {
             return &other != &sessions_[i - 1] && is_synced(other, now_);
         };
-        if (known.source != Source::owner && std::ranges::none_of(notices, names_it) &&
+        const bool is_retired =
+            known.source != Source::owner && std::ranges::none_of(notices, names_it);
+        if (is_retired &&
             (!is_synced(sessions_[i - 1], now_) || std::ranges::any_of(sessions_, replaces_it)))
             erase_server(i - 1);
     }
@@ -164,7 +169,8 @@ void Synchronizer::follow_notices() {
     }
 }
 
-// A wallet that uses only TLS must not begin to show its addresses to the network.
+// Whether the wallet may add a notice's server without asking the user. If all its servers use
+// TLS, the new one must too, or eavesdroppers would see the wallet's addresses.
 bool Synchronizer::may_add_unasked(const ServerNotice& notice) const {
     return is_new_url(notice.url) && !stored_.club.removed_keys.contains(notice.key) &&
            (has_tls(notice.url) ||
@@ -180,7 +186,8 @@ bool Synchronizer::is_new_url(const std::string& url) const {
             std::ranges::any_of(stored_.servers, is_loopback_url, &KnownServer::url));
 }
 
-// On a mined network any server may have the chain with most work, so each is always waited for.
+// Records that a request has failed slowly, so that later syncs need not wait for this server. Long
+// polls do not count. Nor do mined networks, where any server may have the chain with most work.
 void Synchronizer::note_silence(Server server, Time now) {
     if (!stored_.finality || server.session.is_waiting() || was_silent(server.known, now) ||
         now - server.session.open.value().asked_at < silence_min)
@@ -189,7 +196,7 @@ void Synchronizer::note_silence(Server server, Time now) {
     has_changed_ = true;
 }
 
-// Whether the server had a silence lately. A time far ahead means that the clock was set back.
+// Whether the server was silent lately. A time far ahead, after a clock reset, does not count.
 bool Synchronizer::was_silent(const KnownServer& server, Time now) {
     return server.silent_at != Time{} && now - server.silent_at < silence_memory &&
            server.silent_at - now < silence_memory;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // How a light wallet follows a signed network (docs/design/signed.md, "Light wallets"). A header
 // counts only if a certificate, a quorum of the signers' votes, covers it or a descendant. The
-// wallet follows ordinary handovers by itself, and a forced one only with its owner's consent.
-// A server's *branch* is its chain while the wallet does not follow it. `invited` names the epoch
-// of the wallet's invitation until the wallet has reached it. `stall` counts a useless reply.
+// wallet follows ordinary handovers by itself, and a forced one only with its user's consent.
+//
+// `take_epochs` verifies a server's handovers, and `take_signed_headers` its headers. If its epochs
+// differ from the wallet's, the headers go into a separate chain, `session.branch`. `end_branch`
+// then adopts that chain, or keeps it in `offer_` until the user calls `accept_handover`.
 #include <algorithm>
 
 #include "wallet/light/synchronizer.hpp"
@@ -20,7 +22,9 @@ Certified check_certified(const Headers& reply, BlockName last, const Epochs& ep
     for (const BlockHeader& header : reply.headers) {
         if (header.previous != last.hash) return Certified::no;
         last = {next(last.height), block_hash(header)};
-        if (!hands_over(header) && epochs.at(next(last.height)).first <= last.height) continue;
+        const bool ends_epoch =
+            hands_over(header) || epochs.at(next(last.height)).first > last.height;
+        if (!ends_epoch) continue;
         if (std::ranges::none_of(epochs.handovers(), [&](const Certificate& each) {
                 return each.decision.block == last;
             }))
@@ -28,15 +32,16 @@ Certified check_certified(const Headers& reply, BlockName last, const Epochs& ep
     }
     if (!reply.certificate) return Certified::no;
     const Decision& decision = reply.certificate->decision;
-    const EpochId after = decision.is_handover() ? epoch_after(decision) : decision.epoch;
+    const EpochId next_epoch = decision.is_handover() ? epoch_after(decision) : decision.epoch;
     const bool fits = decision.block == last && decision.epoch == epochs.at(last.height).id &&
-                      after == epochs.at(next(last.height)).id;
+                      next_epoch == epochs.at(next(last.height)).id;
     return fits && epochs.certifies(*reply.certificate) ? Certified::yes : Certified::no;
 }
 
 }  // namespace
 
-// Returns the certificates to show a server: the newest handovers, the tip's, and a conflict's two.
+// Returns the certificates to show a server: those of the newest handovers, and up to three more,
+// one for the tip and two for a stored conflict.
 GetStatus::Shown Synchronizer::shown() const {
     const Finality& own = stored_.finality.value();
     const std::span all{own.epochs.handovers()};
@@ -66,11 +71,12 @@ Synchronizer::Verdict Synchronizer::take_epochs(Server server, const GetStatus& 
     look_for_conflict(question.shown.value().certificates, status.signing->evidence);
     look_for_conflict(question.shown.value().certificates, theirs->handovers());
     const auto objection = objection_to(*theirs, question, status);
-    // The server's copy of the epoch that the owner has asked to `consider`, if its chain is still
-    // to be fetched. The wallet checks that chain despite an objection, to offer it for consent.
-    const Epoch* const named =
-        offer_ || own.named(considered_) != nullptr ? nullptr : theirs->named(considered_);
-    session.needs_consent = objection && named != nullptr && !theirs->is_forced_from(named->first);
+    // Despite an objection, fetch the chain of the epoch that the user has named to `consider`, so
+    // that she can accept it. No further forced handover may follow that epoch.
+    const bool is_fetched = offer_ || own.named(considered_) != nullptr;
+    const Epoch* const wanted = is_fetched ? nullptr : theirs->named(considered_);
+    session.needs_consent =
+        objection && wanted != nullptr && !theirs->is_forced_from(wanted->first);
     session.epochs = std::move(theirs);
     session.branch.reset();
     if (objection && !session.needs_consent)
@@ -78,22 +84,22 @@ Synchronizer::Verdict Synchronizer::take_epochs(Server server, const GetStatus& 
     return {};
 }
 
-/// Stores a *conflict*, two valid certificates that contradict each other, if there is one. It
-/// *halts* the wallet if more present signers have signed both than BFT tolerates, and no forced
-/// handover has settled it. Only such a conflict replaces a stored one. An `invited` wallet stores
-/// none, because it knows only the first signers, whose keys may be retired.
+/// Looks for two valid certificates that contradict each other, and stores them as the conflict.
+/// The wallet halts if more current signers have signed both than BFT tolerates, and no forced
+/// handover has settled that. Only such a conflict replaces a stored one.
 void Synchronizer::look_for_conflict(std::vector<Certificate> known,
                                      std::span<const Certificate> given) {
     Finality& own = stored_.finality.value();
+    // Until it reaches its invitation's epoch, a wallet knows only the first signers. Their keys
+    // may be retired, so their conflicts do not count.
+    const bool is_joining = !own.invited.empty();
     for (const Certificate& each : given) {
         for (const Certificate& other : known) {
-            if (!contradict(other.decision, each.decision) || own.is_halted() ||
-                !own.invited.empty())
+            if (!contradict(other.decision, each.decision) || own.is_halted() || is_joining)
                 continue;
             const Equivocation conflict{other, each};
-            if ((own.conflict && !own.epochs.is_stopped_by(conflict)) ||
-                !own.epochs.proves(conflict))
-                continue;
+            if (own.conflict && !own.epochs.is_stopped_by(conflict)) continue;
+            if (!own.epochs.proves(conflict)) continue;
             own.conflict = conflict;
             change();
             for (Session& session : sessions_)
@@ -105,26 +111,29 @@ void Synchronizer::look_for_conflict(std::vector<Certificate> known,
 }
 
 /// Says why the wallet must not follow a server without consent. A server that is merely behind is
-/// no danger. `common` is the wallet's epoch, or its invitation's, if the server has that epoch.
-/// `status.shared` is above 0 if the server lacks the wallet's tip, the first block of the locator.
+/// no danger.
 std::optional<ProblemKind> Synchronizer::objection_to(const Epochs& theirs,
                                                       const GetStatus& question,
                                                       const Status& status) const {
     const Finality& own = stored_.finality.value();
     if (own.is_halted()) return ProblemKind::conflict;
-    const Epoch* const common =
-        own.invited.empty() ? theirs.find(own.epochs.current().id) : theirs.named(own.invited);
-    if (common != nullptr ? theirs.is_forced_from(common->first)
-                          : own.epochs.find(theirs.current().id) == nullptr)
+    const bool is_joining = !own.invited.empty();  // it has yet to reach its invitation's epoch
+    const Epoch* const our_epoch =
+        is_joining ? theirs.named(own.invited) : theirs.find(own.epochs.current().id);
+    const bool has_our_epoch = our_epoch != nullptr;
+    if (has_our_epoch && theirs.is_forced_from(our_epoch->first)) return ProblemKind::other_signers;
+    if (!has_our_epoch && own.epochs.find(theirs.current().id) == nullptr)
         return ProblemKind::other_signers;
-    const bool has_forked =
-        status.shared > 0 && status.tip.height >= question.locator.front().height;
-    if (has_forked ||
-        (common == nullptr && (!own.invited.empty() || status.work > chain().tip().work)))
+    const bool lacks_our_tip = status.shared > 0;  // the locator begins with our tip
+    if (lacks_our_tip && status.tip.height >= question.locator.front().height)
+        return ProblemKind::other_chain;
+    if (!has_our_epoch && (is_joining || status.work > chain().tip().work))
         return ProblemKind::other_chain;
     return std::nullopt;
 }
 
+/// Adds certified headers to the server's branch, if it has one, or else to the wallet's chain.
+/// `stall` counts a useless reply and sets `is_status_old`; it fails only after several.
 Synchronizer::Verdict Synchronizer::take_signed_headers(Server server, const GetHeaders& question,
                                                         const Headers& reply) {
     Session& session = server.session;
@@ -159,7 +168,7 @@ Synchronizer::Verdict Synchronizer::take_signed_headers(Server server, const Get
     return {};
 }
 
-/// Follows a server's branch if it continues the wallet's chain, or offers it to the owner.
+/// Follows a server's branch if it continues the wallet's chain, or offers it to the user.
 Synchronizer::Verdict Synchronizer::end_branch(Server server, const Certificate& tip) {
     Session& session = server.session;
     Finality& own = stored_.finality.value();
@@ -180,6 +189,7 @@ Synchronizer::Verdict Synchronizer::end_branch(Server server, const Certificate&
     return {};
 }
 
+// Restarts the sessions, so that `take_epochs` looks for this epoch. An empty name cancels that.
 void Synchronizer::consider(const std::string& epoch) {
     if (!stored_.finality || std::exchange(considered_, epoch) == epoch) return;
     offer_.reset();
@@ -218,6 +228,7 @@ Result<void> Synchronizer::accept_handover(std::size_t undone) {
     return {};
 }
 
+// Returns the signers and the undone payments if the user takes back the last forced handover.
 std::optional<HandoverTerms> Synchronizer::withdrawal() const {
     const Certificate* const forced =
         stored_.finality ? stored_.finality->epochs.last_forced() : nullptr;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Derives a light wallet's state, problems, fee rate and books from its stored facts and sessions.
-// A server is *synced* if the wallet lately had its tip and all its payments. Mempools have no
-// proofs, so they count only as MempoolReports. `ledger()` is a cache.
+// A *session* has what one server has said; its *status* is the server's last report of its tip and
+// mempool. A server is *synced* if the wallet has lately caught up with its headers and payments.
 #include <algorithm>
 
 #include "wallet/books/node_policy.hpp"
@@ -14,8 +14,9 @@ namespace {
 /// A server may be this many blocks ahead or behind while a block spreads.
 constexpr std::uint32_t spreading_blocks = 1;
 
-// Merges the servers' mempools. An abandoned payment counts only if all these servers hold it, and
-// none that the owner added is silent or behind (`unheard`). A signer's may be: one is often off.
+// Merges the mempools of `sessions`. An abandoned payment is included only if all of them hold it,
+// and `unheard` is 0. That is the number of the owner's servers that are silent or behind. Servers
+// that the wallet has added by itself are not in that number, because one of them is often off.
 MempoolReports mempool_of(const std::vector<const Session*>& sessions, std::size_t unheard,
                           const StoredState& stored) {
     MempoolReports all;
@@ -69,16 +70,16 @@ WalletState Synchronizer::state(Time now) const {
         if (!session.status || session.is_status_old) return WalletState::catching_up;
         if (!session.scan && now - session.status_at > status_age_max)
             return WalletState::catching_up;
-        // It has the wallet's tip, so only its payments are missing.
-        is_scanning = is_scanning || session.scan ||
-                      (session.status->tip == chain().tip().name() &&
-                       chain().tip().work >= stored_.least_work);
+        const bool lacks_only_payments =
+            session.status->tip == chain().tip().name() && chain().tip().work >= stored_.least_work;
+        is_scanning = is_scanning || session.scan || lacks_only_payments;
     }
     if (is_scanning) return WalletState::scanning;
-    const auto doubts = own_problems(now);
-    const bool has_doubt = std::ranges::any_of(
-        doubts, [](const Problem& each) { return !is_harmless_to_balance(each.kind); });
-    for (std::size_t i = 0; !has_doubt && i < sessions_.size(); ++i) {
+    const auto affects_balance = [](const Problem& each) {
+        return !is_harmless_to_balance(each.kind);
+    };
+    if (std::ranges::any_of(own_problems(now), affects_balance)) return WalletState::unsure;
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
         if (is_synced(sessions_[i], now) && !sessions_[i].problem && !omission_of(i))
             return WalletState::up_to_date;
     }
@@ -104,8 +105,8 @@ std::vector<Problem> Synchronizer::problems(Time now) const {
         if (status && stored_.ignores_crumbs && std::ranges::any_of(status->waiting, is_unverified))
             all.push_back(problem_of(ProblemKind::unverified_payment, server.url));
         if (auto difference = difference_of(i, now)) all.push_back(*std::move(difference));
-        if (const auto height =
-                sessions_[i].scan && !sessions_[i].synced ? std::nullopt : omission_of(i))
+        const bool is_in_first_scan = sessions_[i].scan && !sessions_[i].synced;
+        if (const auto height = is_in_first_scan ? std::nullopt : omission_of(i))
             all.push_back(
                 problem_of(ProblemKind::leaves_out, server.url, std::to_string(height->value)));
         for (const auto& [id, rule] : sessions_[i].refused) {
@@ -118,7 +119,8 @@ std::vector<Problem> Synchronizer::problems(Time now) const {
     return all;
 }
 
-// A synced server's refusal counts even if another server holds the payment: that one may pretend.
+// Returns whether this server refuses a waiting payment that spends the wallet's coins. A synced
+// server is believed even if another one claims to hold the payment, because that one may be lying.
 bool Synchronizer::is_refused(const Session& session, const TransactionId& payment,
                               Time now) const {
     const PaymentFacts* facts = books().graph().find(payment);
@@ -135,28 +137,29 @@ std::optional<Problem> Synchronizer::difference_of(std::size_t index, Time now) 
     if (!session.status || session.is_status_old || session.status->work > tip.work ||
         session.status->tip == tip.name())
         return std::nullopt;
-    const BlockName& its = session.status->tip;
-    const bool is_behind =
-        its.height < tip.height() && chain().hash_at(its.height).value_or(its.hash) == its.hash;
+    const BlockName& theirs = session.status->tip;
+    // If the wallet has not kept its own hash at that height, it assumes that there is no fork.
+    const bool is_behind = theirs.height < tip.height() &&
+                           chain().hash_at(theirs.height).value_or(theirs.hash) == theirs.hash;
     // A small difference is normal while a block spreads, provided that some server is synced.
-    if (its.height.value + spreading_blocks >= tip.height().value && its.height <= tip.height() &&
-        !synced_servers(now).empty())
+    if (theirs.height.value + spreading_blocks >= tip.height().value &&
+        theirs.height <= tip.height() && !synced_servers(now).empty())
         return std::nullopt;
     const ProblemKind forked =
         stored_.finality ? ProblemKind::other_chain : ProblemKind::weaker_chain;
     return problem_of(is_behind ? ProblemKind::lags : forked, stored_.servers[index].url,
-                      std::to_string(tip.height().value - its.height.value));
+                      std::to_string(tip.height().value - theirs.height.value));
 }
 
-/// Returns the height of the first payment that a server was asked for, and has not proved.
-/// `told_below` caches the height below which the server has proved all, to shorten later searches.
+/// Returns the height of the first confirmed payment that this server has omitted: the wallet knows
+/// it, and asked the server about one of its keys, but the server did not send it (`told`).
 std::optional<Height> Synchronizer::omission_of(std::size_t index) const {
     const KnownServer& server = stored_.servers[index];
     const auto was_asked = [&](const Output& coin) {
         const auto path = keyring_.path_of(coin.owner);
         return path && path->index < server.keys.at(static_cast<std::size_t>(path->branch));
     };
-    Height& told_below = sessions_[index].told_below;
+    Height& told_below = sessions_[index].told_below;  // a cache: the next search starts here
     const Height first = std::max(told_below, next(stored_.born));
     told_below = std::max(first, next(server.height));
     for (const auto& seen : books().graph().seen(first, next(server.height))) {
@@ -164,7 +167,7 @@ std::optional<Height> Synchronizer::omission_of(std::size_t index) const {
         const auto is_on_chain = [&](const Sighting& each) {
             return each.height == seen.height && chain().has({each.height, each.block});
         };
-        // A payment of crumbs is no evidence: this server may have sent it, and been ignored.
+        // Skip crumbs that the wallet ignores, because the server may well have sent them.
         if (server.told.contains(payment.id) ||
             std::ranges::none_of(payment.sightings, is_on_chain) ||
             (stored_.ignores_crumbs && gives_only_crumbs(payment, keyring_)))
@@ -185,19 +188,19 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
     const Parameters& rules = stored_.parameters;
     const Checkpoint& tip = chain().tip();
     std::vector<Problem> all;
-    const auto add = [&](bool is_so, ProblemKind kind, const Phrase::Value& detail = {}) {
-        if (is_so) all.push_back(problem_of(kind, {}, detail));
+    const auto add = [&](bool applies, ProblemKind kind, const Phrase::Value& detail = {}) {
+        if (applies) all.push_back(problem_of(kind, {}, detail));
     };
-    const bool is_heard =
+    const bool has_any_status =
         std::ranges::any_of(sessions_, [](const Session& each) { return each.status.has_value(); });
     const std::int64_t age = unix_seconds(now) - tip.recent.context().time;
     add(sessions_.empty(), ProblemKind::no_server);
     if (const auto& own = stored_.finality; own && own->conflict)
         add(true, own->is_halted() ? ProblemKind::conflict : ProblemKind::old_conflict,
             conflict_text(own->epochs.culprits_of(*own->conflict), *own->conflict));
-    add(is_heard && tip.work < stored_.least_work, ProblemKind::weak_chain);
+    add(has_any_status && tip.work < stored_.least_work, ProblemKind::weak_chain);
     // A network with a fixed target is for tests, which make blocks on demand.
-    add(is_heard && rules.schedule != TargetSchedule::fixed && is_old_tip(age, rules),
+    add(has_any_status && rules.schedule != TargetSchedule::fixed && is_old_tip(age, rules),
         ProblemKind::old_tip, seconds(age));
     add(chain().firm_height() < tip.height(), ProblemKind::cheap_blocks);
     add(keyring_.lacks_keys(), ProblemKind::lacks_keys);
@@ -213,8 +216,8 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
                                        has_expired(*payment, now);
                             }),
         ProblemKind::expired);
-    // An undone payment of others will not return if a server refuses it, or if the wallet has kept
-    // only some of its outputs (an excerpt), and so cannot submit it again.
+    // Another person's payment whose block was undone will not be confirmed again if a server
+    // refuses it, or if the wallet has only an excerpt, which it cannot submit.
     const auto will_not_return = [&](const PaymentFacts* payment) {
         const auto refuses = [&](const Session& each) {
             return each.refused.contains(payment->id);
@@ -242,6 +245,7 @@ Progress Synchronizer::progress() const {
     return progress;
 }
 
+// Updates the cached ledger, which has the books, from stored payments and the servers' mempools.
 LightLedger& Synchronizer::ledger() const {
     if (ledger_ && !is_ledger_old_) return *ledger_;
     if (!ledger_) ledger_ = std::make_unique<LightLedger>(stored_, keyring_);
@@ -263,11 +267,11 @@ LightLedger& Synchronizer::ledger() const {
     return *ledger_;
 }
 
-// Returns the highest fee rate that a synced server advises, of those up to `peers_factor_max`
-// times the lowest. If the lowest won, one liar could have every payment refused.
+// Returns the highest fee rate that a synced server advises, ignoring rates above
+// `peers_factor_max` times the lowest. Taking the lowest would let one liar make all payments fail.
 std::optional<std::uint64_t> Synchronizer::fee_rate(Time now) const {
-    // Nodes relay no lower fee rate by default, so a lower advice does not bound the others.
-    constexpr std::uint64_t usual_min = 2;
+    // Nodes relay nothing cheaper by default, so a lower rate counts as this one for the bound.
+    constexpr std::uint64_t relay_rate_min = 2;
     std::set<std::uint64_t> rates;
     for (const Session& session : sessions_) {
         if (is_synced(session, now)) rates.insert(session.status->fee_rate);
@@ -275,7 +279,7 @@ std::optional<std::uint64_t> Synchronizer::fee_rate(Time now) const {
     if (rates.empty()) return std::nullopt;
     if (stored_.parameters.currency) return 0;
     const std::uint64_t lowest =
-        std::clamp<std::uint64_t>(*rates.begin(), usual_min, UINT64_MAX / peers_factor_max);
+        std::clamp<std::uint64_t>(*rates.begin(), relay_rate_min, UINT64_MAX / peers_factor_max);
     const auto above = rates.upper_bound(lowest * peers_factor_max);
     return above == rates.begin() ? *above : *std::prev(above);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet refund`, `top-up`, `cash-out` and `cash-box`, on a network with a currency.
+// `bezant wallet refund`, `top-up`, `cash-out`, `cash-box` and `book`, for a club's money.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -24,7 +24,8 @@ namespace {
 
 struct CashFlags {
     WalletLocation location;
-    std::string subject;  ///< a member, the id of a payment, `add` or `take`, or a kind of booking
+    std::string payment_id;
+    std::string action;  ///< `add` or `take` for `cash-box`; the kind of booking for `book`
     std::string amount;
     std::string member;
     std::string note;
@@ -47,9 +48,9 @@ Result<std::pair<OpenClub, Amount>> open_with_amount(const CashFlags& flags, Wal
 }
 
 /// Carries out a refund or a top-up without a confirmation prompt; doubts still stop it. If it was
-/// paid before, this pays nothing. The output has the verb `doing`, or `done` for such a repeat.
+/// paid before, this pays nothing, and prints the earlier payment with `verb_if_repeated`.
 Result<void> pay_once(const ClubOrder& order, const OpenClub& opened, bool is_json,
-                      std::string_view doing, std::string_view done) {
+                      std::string_view verb, std::string_view verb_if_repeated) {
     const auto outcome = opened.club->carry_out(order, ClubDriver::Asking::never);
     if (!outcome) return unexpected{outcome.error()};
     const SinglePayout& plan = outcome->single.value();
@@ -61,15 +62,15 @@ Result<void> pay_once(const ClubOrder& order, const OpenClub& opened, bool is_js
     const std::string id = to_hex_reversed(paid.view());
     print_result(is_json, {{"txid", id}, {"amount", in_json(amount)}, {"repeated", is_repeated}},
                  fmt::format("{} {} to {}\npayment {}\n", opened.club->money(amount),
-                             is_repeated ? done : doing, plan.payee, id));
+                             is_repeated ? verb_if_repeated : verb, plan.payee, id));
     if (!is_json) say_finality(*opened.wallet, {&paid, 1});
     return {};
 }
 
-/// Returns the *sale* (confirmed incoming output) in the payment `flags.subject`. If it has
-/// several, --output must choose one. For the treasurer, payments to former treasurers count, too.
+/// Returns the confirmed output by which `flags.payment_id` pays this wallet: the *sale*. If there
+/// are several, --output must choose one. For the treasurer, sales of former treasurers count, too.
 Result<OutPoint> sale_in(const ClubDriver& club, const CashFlags& flags) {
-    const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
+    const auto id = fixed_from_hex_reversed<TransactionId>(flags.payment_id).value();
     std::vector<OutPoint> sales;
     for (const StatementRow& row : club.treasury().with_history(club.statement())) {
         if (row.payment == id && row.payer && row.status == PaymentStatus::confirmed &&
@@ -87,29 +88,31 @@ Result<OutPoint> sale_in(const ClubDriver& club, const CashFlags& flags) {
 /// Refunds a payment to its payer. --amount is the total, including earlier refunds, so a repeat
 /// pays nothing. The default is the whole payment.
 Result<void> refund_sale(const CashFlags& flags) {
-    const auto begun = open_with_amount(flags, WalletUse::pay);
-    const auto sale = begun ? sale_in(*begun->first.club, flags) : unexpected{begun.error()};
+    const auto club_and_amount = open_with_amount(flags, WalletUse::pay);
+    const auto sale = club_and_amount ? sale_in(*club_and_amount->first.club, flags)
+                                      : unexpected{club_and_amount.error()};
     if (!sale) return unexpected{sale.error()};
-    const auto& [opened, total] = *begun;
+    const auto& [opened, total] = *club_and_amount;
     return pay_once({.kind = ClubOrder::Kind::refund, .amount = cents_of(total), .sale = *sale},
                     opened, flags.location.is_json, "goes back", "has already gone back");
 }
 
 /// Pays a member club money for her cash, once per idempotency key. The default key is random.
 Result<void> top_up(const CashFlags& flags) {
-    const auto begun = open_with_amount(flags, WalletUse::pay);
-    if (!begun) return unexpected{begun.error()};
-    const auto& [opened, amount] = *begun;
-    if (auto confirmed = opened.club->confirm_addresses({flags.subject}); !confirmed)
+    const auto club_and_amount = open_with_amount(flags, WalletUse::pay);
+    if (!club_and_amount) return unexpected{club_and_amount.error()};
+    const auto& [opened, amount] = *club_and_amount;
+    if (auto confirmed = opened.club->confirm_addresses({flags.member}); !confirmed)
         return confirmed;
     return pay_once({.kind = ClubOrder::Kind::top_up,
-                     .name = flags.subject,
+                     .name = flags.member,
                      .amount = cents_of(amount),
                      .key = node::key_or_random(flags.key)},
                     opened, flags.location.is_json, "for the cash goes", "has already gone");
 }
 
-/// Waits without a time limit for final payment number `count` (from 0) to a request.
+/// Waits without a time limit until a request has more than `count` final payments, and returns the
+/// one after the first `count`.
 Result<OutPoint> await_payment(const OpenClub& opened, const Address& request, std::size_t count) {
     for (;; std::this_thread::sleep_for(std::chrono::milliseconds{500})) {
         opened.wallet->fetch_news(std::chrono::steady_clock::now() + std::chrono::seconds{5});
@@ -121,13 +124,13 @@ Result<OutPoint> await_payment(const OpenClub& opened, const Address& request, s
 
 /// Books a member's payment as a cash-out, and returns its amount. The treasurer is told to give
 /// cash only after the entry is final, so that no payment is exchanged for cash twice.
-Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubDriver& club,
-                           const CashFlags& flags) {
+Result<Cents> book_cash_out(const Result<OutPoint>& payment, ClubDriver& club,
+                            const CashFlags& flags) {
     if (!payment) return unexpected{payment.error()};
-    const std::size_t undone = club.treasury().books().undone.size();
+    const std::size_t undone_before = club.treasury().books().undone.size();
     auto outcome =
         club.carry_out({.kind = ClubOrder::Kind::cash_out, .name = flags.member, .sale = *payment});
-    if (!outcome && flags.subject.empty()) {
+    if (!outcome && flags.payment_id.empty()) {
         outcome.error().advice += fmt::format(
             "; the payment is {}, which 'bezant wallet refund' gives back and --payment books",
             to_hex_reversed(payment->transaction.view()));
@@ -135,8 +138,9 @@ Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubDriver& club,
     if (!outcome) return unexpected{outcome.error()};
     const ClubBooks& books = club.treasury().books();
     const JournalRow& row = *books.row_of(*payment);
-    // If fewer rows are undone now, this entry restores a cash-out that a forced handover undid.
-    const bool is_repeated = !outcome->has_entered || books.undone.size() < undone;
+    // If a forced handover has undone this cash-out, the member may have got her cash already.
+    const bool restores_undone_row = books.undone.size() < undone_before;
+    const bool is_repeated = !outcome->has_entered || restores_undone_row;
     std::string text =
         fmt::format("The books have it. Now give her {} in cash.\n", cents_text(row.amount));
     if (row.kind == RowKind::top_up)
@@ -147,36 +151,41 @@ Result<Cents> pay_cash_for(const Result<OutPoint>& payment, ClubDriver& club,
     return row.amount;
 }
 
+void warn_of_unbooked_cash_outs(const Treasury& treasury) {
+    for (const JournalRow& row : treasury.books().journal) {
+        if (!row.asks_for_cash() || !row.is_unexplained()) continue;
+        print_warning(fmt::format("{} has paid {} for cash already; book that with --payment {}",
+                                  row.member.is_zero() ? "a wallet" : treasury.name_of(row.member),
+                                  cents_text(row.amount),
+                                  to_hex_reversed(row.coin.transaction.view())));
+    }
+}
+
 /// Prints a link by which a member pays club money to get cash. At a terminal, unless --no-wait or
 /// --json is given, it then books each payment until the amount is reached. With --payment, it only
 /// books that payment.
 Result<void> cash_out(const CashFlags& flags) {
-    if (flags.amount.empty() == flags.subject.empty())
+    if (flags.amount.empty() == flags.payment_id.empty())
         return unexpected{
             usage_error("which cash is meant?", "give either an amount, or --payment with an id")};
     const bool waits = !flags.only_prints && !flags.location.is_json &&
                        system::is_terminal(system::standard_output);
-    const auto begun =
-        open_with_amount(flags, waits || flags.amount.empty() ? WalletUse::pay : WalletUse::write);
-    if (!begun) return unexpected{begun.error()};
-    const auto& [opened, amount] = *begun;
+    const bool only_books = flags.amount.empty();
+    const bool signs_entries = waits || only_books;
+    const auto club_and_amount =
+        open_with_amount(flags, signs_entries ? WalletUse::pay : WalletUse::write);
+    if (!club_and_amount) return unexpected{club_and_amount.error()};
+    const auto& [opened, amount] = *club_and_amount;
     ClubDriver& club = *opened.club;
-    if (flags.amount.empty()) {
-        const auto paid = pay_cash_for(sale_in(club, flags), club, flags);
+    if (only_books) {
+        const auto paid = book_cash_out(sale_in(club, flags), club, flags);
         return paid ? Result<void>{} : unexpected{paid.error()};
     }
     // `prepare_entry` gets the keys to book the payments, and refuses anyone but the treasurer.
     auto ready = waits || !club.treasury().is_treasurer() ? club.prepare_entry() : Result<void>{};
     if (ready && waits) ready = club.ask_for_zone();
     if (!ready) return ready;
-    for (const JournalRow& row : club.treasury().books().journal) {
-        if (row.asks_for_cash() && row.is_unexplained()) {
-            print_warning(
-                fmt::format("{} has paid {} for cash already; book that with --payment {}",
-                            row.member.is_zero() ? "a wallet" : club.treasury().name_of(row.member),
-                            cents_text(row.amount), to_hex_reversed(row.coin.transaction.view())));
-        }
-    }
+    warn_of_unbooked_cash_outs(club.treasury());
     const RequestReport request = club.treasury().cash_out(amount, node::key_or_random({}));
     const light::Link link = club.listed(request).link;
     print_result(flags.location.is_json,
@@ -193,7 +202,7 @@ Result<void> cash_out(const CashFlags& flags) {
     std::size_t count = 0;
     for (Cents left = cents_of(amount); left > 0; std::fflush(stdout)) {
         const auto paid =
-            pay_cash_for(await_payment(opened, request.address(), count++), club, flags);
+            book_cash_out(await_payment(opened, request.address(), count++), club, flags);
         if (!paid) return unexpected{paid.error()};
         left -= *paid;
     }
@@ -218,23 +227,24 @@ std::map<std::string, RowKind> booking_words() {
     return words;
 }
 
-/// Writes a booking: a journal row that moves no coins, such as cash spent or a write-off. It needs
-/// a member exactly if it changes what she owes. The same idempotency key books only once.
+/// Writes a booking: a row of the double-entry journal that moves no coins, such as cash spent or a
+/// write-off. The same idempotency key books only once.
 Result<void> book(const CashFlags& flags, RowKind kind, bool is_reversal) {
     if (auto plain = light::check_note(flags.note); !plain) return plain;
-    if (rule_of(kind).has(Account::dues_owed) == flags.member.empty()) {
+    const bool needs_member = rule_of(kind).has(Account::dues_owed);
+    const bool has_member = !flags.member.empty();
+    if (needs_member != has_member) {
         return unexpected{
-            flags.member.empty()
-                ? usage_error("this kind of booking needs a member", "add --member NAME")
-                : usage_error("this kind of booking has no member", "leave --member out")};
+            needs_member ? usage_error("this kind of booking needs a member", "add --member NAME")
+                         : usage_error("this kind of booking has no member", "leave --member out")};
     }
     if (is_reversal && rule_of(kind).debit == Account::dues_owed)
         return unexpected{
             usage_error("a debt is withdrawn, not reversed",
                         "give 'bezant wallet withdraw' its link from 'bezant wallet requests'")};
-    const auto begun = open_with_amount(flags, WalletUse::pay);
-    if (!begun) return unexpected{begun.error()};
-    const auto& [opened, amount] = *begun;
+    const auto club_and_amount = open_with_amount(flags, WalletUse::pay);
+    if (!club_and_amount) return unexpected{club_and_amount.error()};
+    const auto& [opened, amount] = *club_and_amount;
     const auto outcome =
         opened.club->carry_out({.kind = ClubOrder::Kind::book,
                                 .name = flags.member,
@@ -258,9 +268,11 @@ Result<void> book(const CashFlags& flags, RowKind kind, bool is_reversal) {
     return {};
 }
 
+/// Books money that enters or leaves the cash box or the bank account. With a member it is her
+/// dues, which `take` gives back.
 Result<void> book_cash_box(const CashFlags& flags) {
     using enum RowKind;
-    const bool is_out = flags.subject == "take";
+    const bool is_out = flags.action == "take";
     if (!flags.member.empty())
         return book(flags, flags.is_bank ? dues_by_bank : dues_in_cash, is_out);
     if (flags.is_bank) return book(flags, is_out ? bank_spent : bank_in, false);
@@ -296,7 +308,7 @@ CLI::Option* add_amount(CLI::App& app, CashFlags& flags) {
 Command add_wallet_refund(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("refund", "Give a payment back to its payer, once");
     const auto flags = std::make_shared<CashFlags>();
-    app->add_option("payment", flags->subject, "Id of the payment, as the history shows it")
+    app->add_option("payment", flags->payment_id, "Id of the payment, as the history shows it")
         ->required()
         ->check(allow_payment_id());
     app->add_option("--amount", flags->amount,
@@ -313,7 +325,7 @@ Command add_wallet_refund(CLI::App& wallet) {
 Command add_wallet_top_up(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("top-up", "Pay a member for cash that she has given you");
     const auto flags = std::make_shared<CashFlags>();
-    app->add_option("member", flags->subject, "Her name")->required();
+    app->add_option("member", flags->member, "Her name")->required();
     add_amount(*app, *flags);
     add_idempotency_flag(*app, flags->key);
     flags->location.doubts.add_flag(*app, {Doubt::repeat, Doubt::unconfirmed, Doubt::left});
@@ -330,7 +342,7 @@ Command add_wallet_cash_out(CLI::App& wallet) {
     app->add_option("--member", flags->member, "Give cash only if this member's wallet has paid")
         ->option_text("NAME");
     app->add_flag("--no-wait", flags->only_prints, "Only print the link, to send it to her");
-    app->add_option("--payment", flags->subject, "Book the cash for a payment that has come")
+    app->add_option("--payment", flags->payment_id, "Book the cash for a payment that has come")
         ->option_text("ID")
         ->check(allow_payment_id());
     add_output_flag(*app, *flags);
@@ -347,7 +359,7 @@ Command add_wallet_cash_box(CLI::App& wallet) {
     CLI::App* app =
         wallet.add_subcommand("cash-box", "Book cash or a bank transfer that no payment shows");
     const auto flags = std::make_shared<CashFlags>();
-    app->add_option("direction", flags->subject, "'add' for cash that goes into the box, or 'take'")
+    app->add_option("direction", flags->action, "'add' for cash that goes into the box, or 'take'")
         ->required()
         ->check(allow("add or take",
                       [](const std::string& word) { return word == "add" || word == "take"; }));
@@ -367,7 +379,7 @@ Command add_wallet_book(CLI::App& wallet) {
     const auto flags = std::make_shared<CashFlags>();
     std::string words;
     for (const auto& [word, kind] : booking_words()) words += (words.empty() ? "" : ", ") + word;
-    app->add_option("kind", flags->subject, "One of " + words)
+    app->add_option("kind", flags->action, "One of " + words)
         ->required()
         ->check(allow("one of " + words,
                       [](const std::string& word) { return booking_words().contains(word); }));
@@ -381,7 +393,7 @@ Command add_wallet_book(CLI::App& wallet) {
         "Key");
     return {app, [flags] {
                 return exit_code_of(
-                    book(*flags, booking_words().at(flags->subject), flags->is_reversal));
+                    book(*flags, booking_words().at(flags->action), flags->is_reversal));
             }};
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// `Use` says how much a command needs, in rising order: the register (`board`), paid dues
-// (`glance`), balances (`report`), names (`list`), and books without a pending entry (`decide`).
+// Reads a club's books for one command, and writes to its register. `follow` fetches the club's
+// payments, `read` builds a `Treasury` from them, and `settle` repeats that while an entry is
+// pending. `enter` and `carry_out` write entries. `Use` says how much of the books a command needs,
+// in rising order: `board` (the register), `glance` (dues), `report` (balances), `list`, `decide`.
 #include "cli/wallet/club/club_driver.hpp"
 
 #include <fmt/format.h>
@@ -32,7 +34,7 @@ unexpected<Error> changed_meanwhile() {
 }
 
 /// Prints what is about to be done, and gets the user's consent, as far as `asking` requires.
-Result<void> agree(const std::string& lines, ClubDriver::Asking asking) {
+Result<void> ask_consent(const std::string& lines, ClubDriver::Asking asking) {
     using enum ClubDriver::Asking;
     if (asking == never) return {};
     say_aside(lines);
@@ -68,11 +70,13 @@ Result<std::unique_ptr<ClubDriver>> ClubDriver::open(WalletBackend& wallet,
     if (!identity) return unexpected{identity.error()};
     auto club = std::make_unique<ClubDriver>(wallet, location, use, *std::move(identity));
     club->first_reading_ = use == Use::decide ? club->settle() : club->read();
-    const Result<void>& done = club->first_reading_;
-    if (!done &&
-        (use != Use::list || done.error().kind != ErrorKind::environment || !club->treasury_))
-        return unexpected{done.error()};
-    if (!done || use <= Use::report) return club;
+    if (const Result<void>& reading = club->first_reading_; !reading) {
+        const bool may_use_cached_books =
+            use == Use::list && reading.error().kind == ErrorKind::environment && club->treasury_;
+        if (may_use_cached_books) return club;
+        return unexpected{reading.error()};
+    }
+    if (use <= Use::report) return club;
     if (club->treasury().has_handed_over()) {
         return unexpected{input_error(
             "this wallet has handed the club over, so its names and runs are out of date",
@@ -120,30 +124,31 @@ void ClubDriver::forget_chain() {
     save();
 }
 
-/// Updates the cached payments to the wallet's tip. The scope `board` gives the register, `office`
-/// also the dues, and `everybody` also the balances. A treasurer always fetches all of them.
+/// Updates the cached payments to the wallet's tip. It first fetches those for the register and the
+/// dues. If the command needs balances, or the wallet is the treasurer's, it then fetches the rest.
 Result<void> ClubDriver::follow(const DeviceRecords& device) {
     const auto now = wallet_.chain();
     if (!now) return unexpected{now.error()};
     ClubChain& chain = cache_.chain;
     const std::pair before{chain.tip, chain.owners.size()};
     const ChainSource source = std::bind_front(&WalletBackend::payments_of, &wallet_);
-    auto undone = chain.follow(club_, source, now->tip,
-                               use_ == Use::board ? BooksScope::board : BooksScope::office);
-    if (undone.value_or(0) > 0) {
+    auto undone_entries = chain.follow(club_, source, now->tip,
+                                       use_ == Use::board ? BooksScope::board : BooksScope::office);
+    if (undone_entries.value_or(0) > 0) {
         print_warning(
             fmt::format("a forced handover has undone {} of the register's entries; check 'bezant "
                         "wallet members', and repeat what is missing",
-                        *undone));
+                        *undone_entries));
     }
-    if (undone && (use_ == Use::report || use_ == Use::list ||
-                   Register::of(club_, chain.payments).treasurer() == club_.own)) {
+    const bool needs_balances = use_ == Use::report || use_ == Use::list;
+    if (undone_entries &&
+        (needs_balances || Register::of(club_, chain.payments).treasurer() == club_.own)) {
         std::set<PublicKeyHash> labelled;
         for (const auto& [owner, entry] : device.payees) labelled.insert(owner);
-        undone = chain.follow(club_, source, now->tip, BooksScope::everybody, labelled);
+        undone_entries = chain.follow(club_, source, now->tip, BooksScope::everybody, labelled);
     }
     if (before != std::pair{chain.tip, chain.owners.size()}) save();
-    if (!undone) return unexpected{undone.error()};
+    if (!undone_entries) return unexpected{undone_entries.error()};
     return {};
 }
 
@@ -158,7 +163,7 @@ Result<void> ClubDriver::read() {
             device.payees.emplace(*owner, AddressEntry{label, mark.value_or(AddressMark::none)});
     }
     for (const ListedRequest& each : *requests) device.requests.push_back(each.report());
-    const std::vector<JournalRow> undone = cache_.chain.undone;
+    const std::vector<JournalRow> undone_before = cache_.chain.undone;
     auto followed = follow(device);
     if (books_) books_->follow(cache_.chain);
     if (!books_) books_.emplace(club_, cache_.chain);
@@ -167,14 +172,14 @@ Result<void> ClubDriver::read() {
         const auto is_same = [&](const JournalRow& each) {
             return each.identity() == row.identity();
         };
-        if (std::ranges::none_of(undone, is_same))
+        if (std::ranges::none_of(undone_before, is_same))
             print_warning(fmt::format("undone, and no longer counted: {}  {}",
                                       line_of(row, row.amount, treasury(), {}),
                                       treasury().name_of(row.member)));
     }
     if (!followed || use_ <= Use::report) return followed;
-    // The statement (the wallet's payments, row by row) names the holders of its vouchers. It can
-    // be slow to get, so it is read only if such a voucher has no name and has not come back.
+    // The wallet's statement says for whom it has funded each voucher. Reading it can be slow, so
+    // do that only if the holder of such a voucher has no name, and the voucher was not taken back.
     const auto lacks_name = [&](const ClubBooks::Funding& each) {
         const KnownMember* const holder = treasury().members().holder_of(each.coin);
         return each.issuer == club_.own && !each.is_back &&
@@ -240,17 +245,17 @@ ListedRequest ClubDriver::listed(const RequestReport& request) {
     return rpc::listed_request(request, *invitation_, club_.prefix);
 }
 
-/// Sends one entry, and succeeds only when it is final and in the register. The register's `head`
-/// is the id of its last entry. The ledger accepts only one entry after each head.
+/// Sends one entry, and succeeds only when it is final and in the register. Each entry names the
+/// previous one, the register's `head`. If two devices name the same head, only one succeeds.
 Result<TransactionId> ClubDriver::send_entry(std::span<const Payout> rows) {
-    const Hash256 head = treasury().club_register().head;
+    const Hash256 old_head = treasury().club_register().head;
     auto paid = wallet_.send_many(rows, {}, {}, {});
     const auto end = std::chrono::steady_clock::now() + entry_wait_max;
     const auto state = paid ? await_block(wallet_, *paid, end) : std::nullopt;
     if (!paid) wallet_.fetch_news(end);
     if (auto known = read(); !known) return unexpected{paid ? known.error() : paid.error()};
     if (paid && std::ranges::count(treasury().club_register().entries, *paid) > 0) return paid;
-    if (treasury().club_register().head != head) return changed_meanwhile();
+    if (treasury().club_register().head != old_head) return changed_meanwhile();
     if (!paid) {
         paid.error().advice +=
             fmt::format("{}the register lacks this change, so repeat the command",
@@ -265,8 +270,8 @@ Result<TransactionId> ClubDriver::send_entry(std::span<const Payout> rows) {
 Result<void> ClubDriver::enter(Result<RegisterChange> change, Asking asking) {
     if (!change) return unexpected{change.error()};
     if (change->records.empty()) return {};
-    if (auto agreed = agree(change->description, asking); !agreed) return agreed;
-    while (!change->records.empty()) {
+    if (auto agreed = ask_consent(change->description, asking); !agreed) return agreed;
+    while (!change->records.empty()) {  // `entry_of` removes the records that fit one entry
         const auto entry = send_entry(treasury().entry_of(change->records));
         if (!entry) return unexpected{entry.error()};
         if (!change->records.empty() && treasury().club_register().head.bytes != entry->bytes)
@@ -275,6 +280,8 @@ Result<void> ClubDriver::enter(Result<RegisterChange> change, Asking asking) {
     return {};
 }
 
+/// Performs one step of an order: it passes all money on to the treasurer, merges coins, pays, or
+/// writes an entry. A step that sets `outcome.paid` is the order's last.
 Result<void> ClubDriver::take_step(const OrderStep& step, ClubOrder& order, Outcome& outcome) {
     using enum OrderStep::Kind;
     if (step.kind == pass_on) {
@@ -290,8 +297,10 @@ Result<void> ClubDriver::take_step(const OrderStep& step, ClubOrder& order, Outc
     const auto sent =
         step.kind == pay ? wallet_.send_many(step.payouts, {}, {}, {}) : send_entry(step.payouts);
     if (!sent) return unexpected{sent.error()};
-    if (step.kind == pay) outcome.paid = {.txid = *sent, .amount = step.payouts.front().amount};
-    if (step.kind == pay) return {};
+    if (step.kind == pay) {
+        outcome.paid = {.txid = *sent, .amount = step.payouts.front().amount};
+        return {};
+    }
     outcome.has_entered = true;
     order.head = Hash256{sent->bytes};
     return settle();
@@ -314,10 +323,10 @@ Result<ClubDriver::Outcome> ClubDriver::carry_out(ClubOrder order, Asking asking
                                                   const RegisterChange& first) {
     using enum ClubOrder::Kind;
     // Only the treasurer gives orders, except for refunds and a former treasurer passing money on.
-    const bool needs_office =
+    const bool needs_treasurer =
         order.kind != refund && !(order.kind == hand_over && treasury().has_handed_over());
-    auto done = needs_office ? prepare_entry() : settle();
-    if (done && needs_office && order.kind != zone) done = ask_for_zone();
+    auto done = needs_treasurer ? prepare_entry() : settle();
+    if (done && needs_treasurer && order.kind != zone) done = ask_for_zone();
     const auto run = done ? wallet_.run_facts() : unexpected{done.error()};
     if (!run) return unexpected{run.error()};
     Outcome outcome;
@@ -327,21 +336,21 @@ Result<ClubDriver::Outcome> ClubDriver::carry_out(ClubOrder order, Asking asking
         if (!step) return unexpected{step.error()};
         outcome.single = step->single;
         if (step->kind == OrderStep::Kind::done) break;
-        // The user agrees once, before the first step; the change `first` is written then, too.
-        // Once `head` is set, the order writes no entry after one by another device.
+        // Before the first step, get the user's consent, and enter the change `first`. Then pin the
+        // register's head, so that the order enters nothing once another device has made an entry.
         if (!order.head) {
             std::string lines = first.description;
             for (const Phrase& each : step->says) lines += to_text(each) + '\n';
             const PublicKeyHash party = order.party();
             if (!party.is_zero()) lines += address_of(party, club_.prefix) + '\n';
             done = doubts_.settle(step->warnings);
-            if (done) done = agree(lines, needs_office ? asking : Asking::never);
+            if (done) done = ask_consent(lines, needs_treasurer ? asking : Asking::never);
             const bool has_first = !first.records.empty();
             if (done && has_first) done = enter(first, Asking::never);
             if (done && has_first) done = settle();
             if (!done) return unexpected{done.error()};
             order.head = treasury().club_register().head;
-            if (has_first) continue;
+            if (has_first) continue;  // the register has changed, so plan the step again
         }
         done = take_step(*step, order, outcome);
         if (done) continue;

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Opens a wallet for a payment, and checks the payee first. A check either refuses the payment, or
+// raises a doubt with `Doubts::settle`, which succeeds only if the user accepts the warning.
 #include "cli/wallet/club/club_payee.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +15,8 @@ namespace bezant::cli {
 
 namespace {
 
-Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, Payee& payee) {
+Result<void> resolve_member_name(WalletBackend& wallet, const WalletLocation& location,
+                                 Payee& payee) {
     const auto club = ClubDriver::open(wallet, location, ClubDriver::Use::decide);
     if (!club) return unexpected{club.error()};
     const Treasury& treasury = (*club)->treasury();
@@ -24,10 +27,9 @@ Result<void> find_member(WalletBackend& wallet, const WalletLocation& location, 
     return (*club)->check_payees({payee.member});
 }
 
-/// Raises the doubt that the club's books cannot be read. Only they show whether a payment request
-/// was withdrawn, or paid in cash or by another wallet. The payer can accept the doubt, so no
-/// server can stop a payment. A request that this wallet has paid in full is not paid again, so it
-/// raises no doubt.
+/// Asks whether to pay a request although the club's books cannot be read: it may be withdrawn, or
+/// paid in cash or by another wallet. This is only a doubt, so that no server can stop a payment.
+/// It asks nothing if this wallet has paid the request in full, because it will not pay it again.
 Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const Doubts& doubts,
                                 const Error& why) {
     const Address address =
@@ -44,8 +46,8 @@ Result<void> doubt_unread_books(WalletBackend& wallet, const Payee& payee, const
         "Pay anyway?");
 }
 
-/// Raises that doubt for the register, which alone shows whether the payee's card (paper wallet) is
-/// lost. If the wallet is not up to date, that is the likely cause, and is reported instead.
+/// Asks whether to pay although the register cannot be read: the payee's card may be lost. If the
+/// wallet is not up to date, that is the likely cause, and is reported instead.
 Result<void> doubt_unread_register(WalletBackend& wallet, const Doubts& doubts, const Error& why) {
     if (const auto known = wallet.statement(); !known && !doubts.accepts(Doubt::unread_books))
         return unexpected{known.error()};
@@ -80,8 +82,7 @@ Result<void> check_dues(WalletBackend& wallet, const WalletLocation& location, P
     return {};
 }
 
-/// Makes the checks that need the club's books. `key` is the idempotency key. A *sign* is a printed
-/// request that anybody can pay many times, also while the register cannot be fetched.
+/// Checks a payment against the club's register and books. `key` is the idempotency key.
 Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& location, Payee& payee,
                               const std::string& key) {
     const auto address = address_from_text(payee.address, prefix_of_address(payee.address));
@@ -92,30 +93,36 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
     const auto club = ClubDriver::open(wallet, location, ClubDriver::Use::board);
     if (!club && is_request)
         return doubt_unread_books(wallet, payee, location.doubts, club.error());
+    // Guests can pay a sign at the bar even while no server delivers the register.
     if (!club && is_sign && club.error().kind == ErrorKind::environment) return {};
     if (!club) return doubt_unread_register(wallet, location.doubts, club.error());
     const Treasury& treasury = (*club)->treasury();
+    const Register& club_register = treasury.club_register();
     if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
         return unexpected{input_error("a former treasurer has paid with this idempotency key",
                                       "for a new payment, use a new key")};
-    if (payee.amount == "all" && treasury.is_treasurer() &&
-        !treasury.club_register().entries.empty() &&
-        address->owner != treasury.club_register().treasurer())
+    const bool empties_treasury = payee.amount == "all" && treasury.is_treasurer() &&
+                                  !club_register.entries.empty() &&
+                                  address->owner != club_register.treasurer();
+    if (empties_treasury)
         return unexpected{input_error(
             "this would move all of the club's money, but not its register",
             "to change the treasurer, use 'bezant wallet hand-over'; otherwise name the amount")};
-    if (!is_sign &&
-        present_card_of(treasury.club_register(), address->owner).value_or(address->owner) !=
-            address->owner)
+    const bool is_former_card =
+        !is_sign &&
+        present_card_of(club_register, address->owner).value_or(address->owner) != address->owner;
+    if (is_former_card)
         return location.doubts.settle(Doubt::lost_wallet,
                                       "the payee's wallet was reported as lost, or was replaced",
                                       "Pay anyway?");
-    if (is_request && treasury.club_register().needs_later_version)
+    if (is_request && club_register.needs_later_version)
         return doubt_unread_books(wallet, payee, location.doubts,
                                   input_error("they need a later version of this program", {}));
-    if (is_request && treasury.club_register().charges.contains(address->topic))
+    if (is_request && club_register.charges.contains(address->topic))
         return check_dues(wallet, location, payee, *address);
-    const auto bill = is_sign ? club_payment(treasury, *address, {}, 1, {}) : ClubPayment{};
+    if (!is_sign) return {};
+    // This fails for a withdrawn sign, for example, or for the wallet's own.
+    const auto bill = club_payment(treasury, *address, {}, 1, {});
     return bill ? Result<void>{} : unexpected{bill.error()};
 }
 
@@ -126,6 +133,7 @@ Result<Backend> open_to_pay(WalletLocation location, WalletUse use, Payee& payee
     auto wallet = open_backend(location, use);
     if (!wallet) return wallet;
     const auto currency = (*wallet)->currency();
+    // Only the currency tells whether an amount such as "1,50" is valid.
     if (!payee.doubtful_amount.empty())
         if (const auto amount = typed_amount(payee.doubtful_amount, currency); !amount)
             return unexpected{amount.error()};
@@ -141,18 +149,19 @@ Result<Backend> open_to_pay(WalletLocation location, WalletUse use, Payee& payee
                            used_ids((*wallet)->statement().value_or(WalletStatement{}))
                                .contains(id_of_key(idempotency_key, 0));
     if (is_repeat) location.doubts.accept_all();
-    const std::string other_signers = (*wallet)->epoch_warning(payee.epoch);
-    payee.is_epoch_unknown = !other_signers.empty();
-    Result<void> checked;
-    if (payee.is_epoch_unknown)
-        checked = location.doubts.settle(Doubt::other_signers, other_signers, "Pay anyway?");
-    if (currency && checked && looks_like_name(payee.address))
-        checked = find_member(**wallet, location, payee);
-    if (currency && checked && (!is_repeat || payee.requested > Amount{})) {
-        const auto known = check_with_books(**wallet, location, payee, idempotency_key);
-        if (!is_repeat) checked = known;
+    const std::string warning = (*wallet)->epoch_warning(payee.epoch);
+    payee.is_epoch_unknown = !warning.empty();
+    if (payee.is_epoch_unknown) {
+        const auto accepted = location.doubts.settle(Doubt::other_signers, warning, "Pay anyway?");
+        if (!accepted) return unexpected{accepted.error()};
     }
-    if (!checked) return unexpected{checked.error()};
+    if (!currency) return wallet;
+    if (looks_like_name(payee.address))
+        if (auto found = resolve_member_name(**wallet, location, payee); !found)
+            return unexpected{found.error()};
+    if (is_repeat && payee.requested == Amount{}) return wallet;
+    const auto checked = check_with_books(**wallet, location, payee, idempotency_key);
+    if (!checked && !is_repeat) return unexpected{checked.error()};
     return wallet;
 }
 

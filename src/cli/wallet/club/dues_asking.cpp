@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Makes and withdraws payment requests for dues. The wallet records each request. In a club, the
+// treasurer also *enters* it: she writes it into the register, so that other devices know it.
 #include "cli/wallet/club/dues_asking.hpp"
 
 #include <fmt/format.h>
@@ -11,15 +13,15 @@ namespace bezant::cli {
 
 namespace {
 
-void warn_of_draft() {
+void warn_not_in_register() {
     print_warning(
         "only this device knows that, until you run 'bezant wallet register' with the password");
 }
 
-/// Gives each row its member's present name. If this wallet can write entries now, it also adds the
-/// members whom only this device knows to the register. It refuses an unknown name, unless the
-/// wallet knows no member, as after a restore without a register.
-Result<void> find_debtors(std::vector<Due>& dues, ClubDriver& club) {
+/// Replaces each row's name by its member's present name. An unknown name is refused, unless the
+/// wallet knows no member at all, as after a restore. If the wallet can write entries now, this
+/// also admits the members whom the register lacks.
+Result<void> resolve_member_names(std::vector<Due>& dues, ClubDriver& club) {
     const bool can_enter = club.can_enter();
     if (can_enter)
         if (auto ready = club.prepare_entry(); !ready) return ready;
@@ -45,11 +47,11 @@ Result<void> find_debtors(std::vector<Due>& dues, ClubDriver& club) {
                      : Result<void>{};
 }
 
-/// Returns a payment request for each row, and reuses those of an earlier command for the same dues
-/// (`kept`). `is_second_look` marks the one retry, which asks the user nothing.
+/// Returns a payment request for each row. A row reuses the request that an earlier command made
+/// for the same dues. The function may call itself once, with `is_retry`, and then asks nothing.
 Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBackend& wallet,
                                                  ClubDriver* club, const Doubts& doubts,
-                                                 bool is_second_look) {
+                                                 bool is_retry) {
     auto all = requests_of(wallet, club);
     if (!all) return all;
     // Of two requests with one note, `plan_dues` keeps the last, so withdrawn ones go first.
@@ -66,29 +68,29 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
     const auto plan = plan_dues(list.dues, known, list.note, list.run, *facts);
     if (!plan) return unexpected{plan.error()};
     say_aside(plan->remarks);
-    if (!is_second_look && !plan->similar_note.empty()) {
+    if (!is_retry && !plan->similar_note.empty()) {
         if (auto meant = doubts.settle(Doubt::repeat,
                                        "there are dues with a similar name: " + plan->similar_note,
                                        "Are these other dues?");
             !meant)
             return unexpected{meant.error()};
     }
-    if (!is_second_look && club != nullptr && club->can_enter() &&
-        std::ranges::count(plan->kept, std::optional<std::size_t>{}) > 0)
+    const bool has_new_dues = std::ranges::count(plan->kept, std::optional<std::size_t>{}) > 0;
+    if (!is_retry && club != nullptr && club->can_enter() && has_new_dues)
         if (auto agreed = ask_to_go_on("Charge these dues?"); !agreed)
             return unexpected{agreed.error()};
     std::vector<ListedRequest> requests;
-    bool has_found_money = false;
+    bool is_new_request_paid = false;
     for (std::size_t row = 0; row < list.dues.size(); ++row) {
         const Due& due = list.dues[row];
-        const std::optional<std::size_t> kept = plan->kept[row];
+        const std::optional<std::size_t> reused = plan->kept[row];
         const auto made =
-            kept ? all->at(*kept)
-                 : wallet.request(club != nullptr
-                                      ? club->treasury().dues_of(due, list.note, list.run)
-                                      : terms_of(due, list.note, list.run));
+            reused ? all->at(*reused)
+                   : wallet.request(club != nullptr
+                                        ? club->treasury().dues_of(due, list.note, list.run)
+                                        : terms_of(due, list.note, list.run));
         if (!made) return unexpected{made.error()};
-        has_found_money = has_found_money || (!kept && !made->txids.empty());
+        if (!reused && !made->txids.empty()) is_new_request_paid = true;
         if (made->state == RequestState::withdrawn)
             say_aside(fmt::format("{}: that request was withdrawn, and is left out\n", due.where));
         if (made->state != RequestState::withdrawn) requests.push_back(*made);
@@ -96,9 +98,9 @@ Result<std::vector<ListedRequest>> make_requests(const DuesList& list, WalletBac
     if (requests.empty() && !list.dues.empty())
         return unexpected{input_error("all of these dues were withdrawn, so nobody is charged",
                                       "for new dues, give their run a new name")};
-    // If a new request is already paid, this is a restored wallet that made it before, perhaps last
-    // year. Plan again, so that an old payment is not taken for these dues.
-    if (!has_found_money || is_second_look) return requests;
+    // A new request can be paid already only if the wallet made it before a restore, perhaps last
+    // year. Then read the books and plan again, so that an old payment is not taken for these dues.
+    if (!is_new_request_paid || is_retry) return requests;
     if (auto settled = club != nullptr ? club->settle() : Result<void>{}; !settled)
         return unexpected{settled.error()};
     return make_requests(list, wallet, club, doubts, true);
@@ -124,8 +126,9 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
         currency ? ClubDriver::open(wallet, location, ClubDriver::Use::decide) : nullptr;
     if (!opened) return unexpected{opened.error()};
     ClubDriver* const club = opened->get();
-    if (auto found = club != nullptr ? find_debtors(list.dues, *club) : Result<void>{}; !found)
-        return unexpected{found.error()};
+    if (club != nullptr)
+        if (auto found = resolve_member_names(list.dues, *club); !found)
+            return unexpected{found.error()};
     Amount sum;
     for (const Due& due : list.dues) add(sum, due.amount);
     say_aside(fmt::format("asking for {} in all, from {} of the list\n", money_text(sum, currency),
@@ -138,12 +141,13 @@ Result<std::vector<ListedRequest>> ask_for_dues(DuesList list, WalletBackend& wa
             unentered.push_back(each.report());
     if (unentered.empty()) return requests;
     // The links can be paid without an entry, so a failure to write one is only a warning.
-    const auto entered = club->can_enter()
-                             ? std::optional{club->enter(club->treasury().charge(unentered),
-                                                         ClubDriver::Asking::never)}
-                             : std::nullopt;
-    if (entered && !*entered) print_warning(to_text(entered->error()));
-    if (!entered || !*entered) warn_of_draft();
+    if (club->can_enter()) {
+        const auto entered =
+            club->enter(club->treasury().charge(unentered), ClubDriver::Asking::never);
+        if (entered) return requests;
+        print_warning(to_text(entered.error()));
+    }
+    warn_not_in_register();
     return requests;
 }
 
@@ -166,14 +170,13 @@ Result<void> withdraw_everywhere(const std::string& address, WalletBackend& wall
     const auto opened = ClubDriver::open(wallet, location, ClubDriver::Use::list);
     if (!opened) return unexpected{opened.error()};
     ClubDriver& club = **opened;
-    // The register lists dues as `charges`, and requests for many payments as `signs`.
     const Register& book = club.treasury().club_register();
-    if (!club.treasury().is_treasurer() ||
-        (!book.charges.contains(request->topic) && !book.signs.contains(*request)))
-        return wallet.withdraw(address);
+    const bool is_in_register =
+        book.charges.contains(request->topic) || book.signs.contains(*request);
+    if (!club.treasury().is_treasurer() || !is_in_register) return wallet.withdraw(address);
     if (!club.can_enter()) {
         auto done = wallet.withdraw(address);
-        if (done) warn_of_draft();
+        if (done) warn_not_in_register();
         if (!done)
             done.error().advice = "the register has it, so repeat this command with the password";
         return done;

@@ -20,14 +20,15 @@ struct MemberFlags {
     std::string address;
     std::string former_name;
     std::string cash;
-    std::string other;
+    std::string wrong_member;  ///< --not: the address has used her voucher, but is not hers
     bool has_lost = false;
     bool has_left = false;
     bool is_agreed = false;
 };
 
-/// Adds a member to the JSON list and the text, unless she has left and neither has nor owes money.
-void add_member(const KnownMember& member, ClubDriver& club, json::array& list, std::string& text) {
+/// Adds a member to the JSON list and the text. It skips one who has left, with no money or debt.
+void describe_member(const KnownMember& member, ClubDriver& club, json::array& list,
+                     std::string& text) {
     const ClubBooks& books = club.treasury().books();
     const std::string address =
         member.address ? address_of(*member.address, books.club.prefix) : "";
@@ -78,7 +79,7 @@ Result<void> list_members(const WalletLocation& location) {
         sorted.emplace(member.shown(), &member);
     json::array list;
     std::string text;
-    for (const auto& [name, member] : sorted) add_member(*member, *opened->club, list, text);
+    for (const auto& [name, member] : sorted) describe_member(*member, *opened->club, list, text);
     print_result(location.is_json, list,
                  text.empty() ? "this wallet knows no members; 'bezant wallet vouchers' invites "
                                 "new ones, and 'bezant wallet name' adds others\n"
@@ -110,14 +111,17 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
     if (!given) return unexpected{given.error()};
     const std::string prefix = club.treasury().books().club.prefix;
     const KnownMember* const holder = club.treasury().members().at(given->owner);
-    // Redeeming a member's voucher *proposes* an address as hers, and --not NAME denies that. So
-    // the address must now be NAME's or, as after an earlier run, have the new name.
-    const bool is_misused = !flags.other.empty();
-    if (is_misused &&
-        (holder == nullptr || holder != club.treasury().members().called(flags.other)) &&
-        (holder == nullptr || folded(holder->shown()) != name.key()))
-        return unexpected{input_error(
-            "this address is not proposed for " + quoted_name(flags.other), "leave --not out")};
+    // The books assign an address to the member whose voucher it has redeemed; --not corrects that.
+    const bool is_misused = !flags.wrong_member.empty();
+    const auto is_under_wrong_name = [&] {
+        return holder != nullptr && holder == club.treasury().members().called(flags.wrong_member);
+    };
+    // A repeated command finds the address under the new name.
+    const bool is_corrected = holder != nullptr && folded(holder->shown()) == name.key();
+    if (is_misused && !is_under_wrong_name() && !is_corrected)
+        return unexpected{
+            input_error("this address is not proposed for " + quoted_name(flags.wrong_member),
+                        "leave --not out")};
     bool is_entered = false;
     if (club.can_enter()) {
         const auto done = club.carry_out({.kind = ClubOrder::Kind::address,
@@ -130,11 +134,10 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
     } else if (holder != nullptr && holder->shown() != name.text()) {
         print_warning("this address had the name " + holder->shown() + ", which it now loses");
     }
-    if (auto meant = is_entered ? Result<void>{}
-                                : flags.location.doubts.settle(
-                                      club.treasury().doubts_about(name, given->owner, is_misused));
-        !meant)
-        return meant;
+    if (!is_entered) {  // otherwise `carry_out` has asked about the doubts
+        const auto doubts = club.treasury().doubts_about(name, given->owner, is_misused);
+        if (auto accepted = flags.location.doubts.settle(doubts); !accepted) return accepted;
+    }
     const auto entries = club.treasury().label_address(name, given->owner);
     if (!entries) return unexpected{entries.error()};
     for (const auto& [owner, entry] : *entries)
@@ -150,6 +153,7 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
     return {};
 }
 
+/// Runs `wallet name`: sets a member's address, renames her, or records --lost or --left.
 Result<void> name_member(const MemberFlags& flags) {
     const auto name = MemberName::of(flags.name);
     if (!name) return unexpected{as_kind(ErrorKind::usage, name.error())};
@@ -195,6 +199,7 @@ void print_bar(const ClubDriver& club, bool is_json) {
     print_result(is_json, {{"address", bar}, {"signs", std::move(signs)}}, text);
 }
 
+/// Runs `wallet bar`: enters the given wallet or sign of the bar, if any, and lists all signs.
 Result<void> name_bar(const MemberFlags& flags) {
     const bool only_lists = flags.address.empty();
     const auto opened = open_club(flags.location, only_lists ? WalletUse::read : WalletUse::pay,
@@ -206,10 +211,9 @@ Result<void> name_bar(const MemberFlags& flags) {
                               ? light::link_from_text(flags.address)
                               : light::Link{.server = {}, .address = flags.address};
         if (!link) return unexpected{link.error()};
-        const auto own = address_from_text(link->address, club.treasury().books().club.prefix);
-        const auto address = own && own->owner == club.treasury().books().club.own
-                                 ? *own
-                                 : foreign_address(link->address, *opened->wallet);
+        const auto parsed = address_from_text(link->address, club.treasury().books().club.prefix);
+        const bool is_own = parsed && parsed->owner == club.treasury().books().club.own;
+        const auto address = is_own ? *parsed : foreign_address(link->address, *opened->wallet);
         if (!address) return unexpected{address.error()};
         std::optional<SignRecord> sign;
         // A sign's topic is derived from its price and note, so it reveals a truncated link.
@@ -228,8 +232,8 @@ Result<void> name_bar(const MemberFlags& flags) {
     return opened->wallet->check_complete("so signs may be missing");
 }
 
-/// Enters the drafts: names, addresses, dues, signs and notes that only this device has. --cash
-/// books the counted cash, less the booked cash, as the opening sum. That is possible only once.
+/// Runs `wallet register`: enters the names, addresses, dues, signs and notes that only this device
+/// has. With --cash, the cash that the books lack becomes the opening sum, which can be set once.
 Result<void> enter_drafts(const MemberFlags& flags) {
     const auto opened = open_club(flags.location, WalletUse::pay, ClubDriver::Use::decide);
     if (!opened) return unexpected{opened.error()};
@@ -240,22 +244,22 @@ Result<void> enter_drafts(const MemberFlags& flags) {
     if (auto ready = club.prepare_entry(); !ready) return ready;
     auto change = club.treasury().drafts(club.statement());
     if (!change) return unexpected{change.error()};
-    const Cents missing =
+    const Cents unbooked =
         *cash > Amount{} ? cents_of(*cash) - sums_of(club.treasury().books())[Account::cash_box]
                          : 0;
     const BookingRecord opening{.id = id_of_booking(opening_cash_key),
                                 .kind = RowKind::opening_cash,
-                                .is_reversal = missing < 0,
-                                .amount = amount_of(std::abs(missing))};
-    if (missing != 0 && club.treasury().club_register().bookings.contains(opening.id))
+                                .is_reversal = unbooked < 0,
+                                .amount = amount_of(std::abs(unbooked))};
+    if (unbooked != 0 && club.treasury().club_register().bookings.contains(opening.id))
         return unexpected{
             input_error("the register has an opening sum",
                         "leave --cash out, and correct the sum with 'bezant wallet cash-box'")};
-    // `!may_enter()` means that there is no register yet. An empty `ZoneRecord` then starts it.
-    if (missing != 0 || !club.treasury().may_enter()) {
-        change->add(missing != 0 ? club.treasury().booking(opening, opening_cash_key)
-                                 : RegisterChange{{ZoneRecord{}}});
-        change->description += fmt::format("the cash box opens with {}\n", cents_text(missing));
+    const bool lacks_register = !club.treasury().may_enter();
+    if (unbooked != 0 || lacks_register) {  // without cash, an empty ZoneRecord starts the register
+        change->add(unbooked != 0 ? club.treasury().booking(opening, opening_cash_key)
+                                  : RegisterChange{{ZoneRecord{}}});
+        change->description += fmt::format("the cash box opens with {}\n", cents_text(unbooked));
     }
     const std::size_t count = change->records.size();
     if (auto done = club.enter(
@@ -287,7 +291,7 @@ Command add_wallet_name(CLI::App& wallet) {
         ->required();
     CLI::Option* const address =
         app->add_option("address", flags->address, "Her address; or, in quotes, a link with it");
-    app->add_option("--not", flags->other,
+    app->add_option("--not", flags->wrong_member,
                     "The address is not that of this member, although it has used her voucher")
         ->option_text("NAME")
         ->needs(address);

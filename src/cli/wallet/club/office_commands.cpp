@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet take-over` and `hand-over`, on a network with a currency.
+// Changes a club's treasurer. The successor runs `bezant wallet take-over`, which prints a code.
+// The treasurer then runs `bezant wallet hand-over CODE`.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -31,7 +32,8 @@ Result<void> print_code(const OfficeFlags& flags) {
     if (treasury.is_treasurer())
         return unexpected{input_error("this is the treasurer's wallet already",
                                       "run this command with the wallet of the successor")};
-    if (!treasury.club_register().is_free(club.own) && !treasury.has_handed_over()) {
+    const bool has_other_role = !treasury.club_register().is_free(club.own);
+    if (has_other_role && !treasury.has_handed_over()) {
         return unexpected{
             input_error("this is the wallet of a member or of the bar, and the club's money needs "
                         "one of its own",
@@ -54,23 +56,22 @@ Result<void> hand_over(const OfficeFlags& flags) {
     if (!opened) return unexpected{opened.error()};
     ClubDriver& club = *opened->club;
     const auto successor = key_in_code(flags.code, club.treasury().books().club.genesis);
-    if (!successor && (!flags.code.empty() || club.treasury().is_treasurer()))
+    const bool needs_valid_code = !flags.code.empty() || club.treasury().is_treasurer();
+    if (!successor && needs_valid_code)
         return unexpected{
             usage_error("this is no code of a successor in this club",
                         "copy the whole line that 'bezant wallet take-over' prints for her")};
     Result<RegisterChange> drafts = RegisterChange{};
     if (club.treasury().is_treasurer()) {
-        club.use_to_decide();
-        const auto seed = club.unlock();
-        const auto settled = seed ? club.settle() : unexpected{seed.error()};
-        drafts = settled ? club.treasury().drafts(club.statement()) : unexpected{settled.error()};
+        club.use_to_decide();  // reads the whole books from now on
+        if (const auto seed = club.unlock(); !seed) return unexpected{seed.error()};
+        if (auto up_to_date = club.settle(); !up_to_date) return up_to_date;
+        drafts = club.treasury().drafts(club.statement());
     }
-    const auto outcome =
-        drafts
-            ? club.carry_out(
-                  {.kind = ClubOrder::Kind::hand_over, .successor = successor},
-                  flags.is_agreed ? ClubDriver::Asking::told : ClubDriver::Asking::always, *drafts)
-            : unexpected{drafts.error()};
+    if (!drafts) return unexpected{drafts.error()};
+    const ClubOrder order{.kind = ClubOrder::Kind::hand_over, .successor = successor};
+    const auto consent = flags.is_agreed ? ClubDriver::Asking::told : ClubDriver::Asking::always;
+    const auto outcome = club.carry_out(order, consent, *drafts);
     if (!outcome) return unexpected{outcome.error()};
     const std::string address = address_of(club.treasury().club_register().treasurer(),
                                            club.treasury().books().club.prefix);

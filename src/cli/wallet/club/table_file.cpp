@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Reads a user's CSV file of payees or members. `read_rows` parses it, deals with a row of totals,
+// and turns each row into a `light::Link`, which holds an address or name, an amount and a note.
 #include "cli/wallet/club/table_file.hpp"
 
 #include <fmt/format.h>
@@ -21,17 +23,22 @@ namespace bezant::cli {
 
 namespace {
 
-/// A row's cells are in the order of the columns that were asked for: [0] address or name, [1]
-/// amount, and for payees [2] note and, in a club, [3] name.
 using Cells = std::vector<std::string>;
+
+// The positions in a row's cells, whatever the order of the file's columns.
+constexpr std::size_t person_cell = 0;  ///< an address or a name
+constexpr std::size_t amount_cell = 1;
+constexpr std::size_t note_cell = 2;  ///< only for payees
+constexpr std::size_t name_cell = 3;  ///< only for a club's payees
 
 /// Whether the last row has a name, and as its amount the sum of the two or more rows above it.
 bool ends_with_sum(const std::vector<TableRow>& rows, std::string_view unit) {
-    if (rows.size() < 3 || rows.back().cells[0].empty() || !looks_like_name(rows.back().cells[0]))
+    if (rows.size() < 3 || rows.back().cells[person_cell].empty() ||
+        !looks_like_name(rows.back().cells[person_cell]))
         return false;
     Amount sum;
     for (const TableRow& row : rows) {
-        const std::vector<Amount> readings = readings_of(row.cells[1], unit);
+        const std::vector<Amount> readings = readings_of(row.cells[amount_cell], unit);
         if (readings.size() != 1) return false;
         if (&row == &rows.back()) return readings[0] == sum;
         if (readings[0].value > UINT64_MAX - sum.value) return false;
@@ -40,14 +47,14 @@ bool ends_with_sum(const std::vector<TableRow>& rows, std::string_view unit) {
     return false;
 }
 
-/// Handles a last row that may be a total. At a terminal it asks whether that is a member, and
-/// removes the row if not. With --despite the row stays; without either, the table is refused.
-/// Returns true only if a person has answered yes: otherwise the caller still refuses a label such
-/// as "Total".
-Result<bool> settle_sum_row(std::vector<TableRow>& rows, const std::string& path,
-                            std::string_view unit, const Doubts& doubts) {
+/// Handles a last row that may be a total, and returns whether the user has called it a member.
+/// - With --despite, the row stays. The caller still refuses a label such as "Total".
+/// - Otherwise, at a terminal, the user is asked, and the row is removed if it is no member.
+/// - Otherwise the table is refused, here or by the caller.
+Result<bool> ask_about_sum_row(std::vector<TableRow>& rows, const std::string& path,
+                               std::string_view unit, const Doubts& doubts) {
     if (!ends_with_sum(rows, unit)) return false;
-    const std::string& label = rows.back().cells[0];
+    const std::string& label = rows.back().cells[person_cell];
     const std::string what = fmt::format("{}:{}: {} has the sum of all other rows", path,
                                          rows.back().line, json_text(json::value(label)));
     if (doubts.accepts(Doubt::sum_row) || !system::is_terminal(system::standard_input)) {
@@ -68,7 +75,7 @@ void drop_money_signs(Table& table, std::string_view unit) {
     constexpr std::array<std::string_view, 4> signs{"€", "$", "£", "¥"};
     std::set<std::string_view> dropped;
     for (TableRow& row : table.rows) {
-        std::string& cell = row.cells[1];
+        std::string& cell = row.cells[amount_cell];
         if (cell.ends_with(unit)) continue;
         const auto sign = std::ranges::find_if(signs, [&](std::string_view each) {
             return cell.starts_with(each) || cell.ends_with(each);
@@ -84,8 +91,8 @@ void drop_money_signs(Table& table, std::string_view unit) {
 /// Parses the table, and leaves each row's payee in its first cell. A club's table may have a
 /// column of names and none of addresses. If both attempts fail, the error in the later line is
 /// returned, because a missing column is reported for line 1.
-Result<Table> table_in(const std::string& text, const std::string& encoding, const Cells& columns,
-                       const std::optional<Currency>& currency) {
+Result<Table> parse_table(const std::string& text, const std::string& encoding,
+                          const Cells& columns, const std::optional<Currency>& currency) {
     auto table = read_table(text, columns, unit_of(currency), &encoding);
     if (!table && currency && columns.front() == "address") {
         auto by_name = read_table(text, {"name", "amount", "note"}, unit_of(currency), &encoding);
@@ -96,11 +103,12 @@ Result<Table> table_in(const std::string& text, const std::string& encoding, con
     bool has_streets = false;
     for (TableRow& row : table->rows) {
         // The name replaces an address that is empty, or is a postal one such as "12 High Street".
-        if (row.cells.size() <= 3 || row.cells[3].empty()) continue;
-        const bool is_street = row.cells[0].contains(' ') &&
-                               row.cells[0].find_first_of("0123456789") != std::string::npos &&
-                               looks_like_name(row.cells[0]);
-        if (row.cells[0].empty() || is_street) row.cells[0] = row.cells[3];
+        if (row.cells.size() <= name_cell || row.cells[name_cell].empty()) continue;
+        std::string& payee = row.cells[person_cell];
+        const bool is_street = payee.contains(' ') &&
+                               payee.find_first_of("0123456789") != std::string::npos &&
+                               looks_like_name(payee);
+        if (payee.empty() || is_street) payee = row.cells[name_cell];
         if (is_street && !std::exchange(has_streets, true))
             table->remarks.emplace_back("a row with a postal address is paid by its name");
     }
@@ -117,17 +125,18 @@ Result<std::vector<ListedRow>> read_rows(
         return ListedRow{fmt::format("{}:{}", path, line), {}};
     };
     const std::string text{file->begin(), file->end()};
-    auto table = table_in(text, flags.encoding, columns, currency);
+    auto table = parse_table(text, flags.encoding, columns, currency);
     if (!table) return row_at(table.error().line).refusal(table.error().what, table.error().advice);
     for (const std::string& remark : table->remarks)
         print_warning(fmt::format("{}: {}", path, remark));
     const auto is_last_a_member =
-        settle_sum_row(table->rows, path, unit_of(currency), flags.doubts);
+        ask_about_sum_row(table->rows, path, unit_of(currency), flags.doubts);
     if (!is_last_a_member) return unexpected{is_last_a_member.error()};
     std::vector<ListedRow> rows;
     for (const TableRow& each : table->rows) {
         ListedRow& row = rows.emplace_back(row_at(each.line));
-        if (is_total_label(each.cells[0]) && !(*is_last_a_member && &each == &table->rows.back()))
+        const bool is_confirmed_member = *is_last_a_member && &each == &table->rows.back();
+        if (is_total_label(each.cells[person_cell]) && !is_confirmed_member)
             return row.refusal("this row is a total", "remove it");
         const auto link = read(each.cells);
         if (!link) return row.refusal(link.error().what, link.error().advice);
@@ -148,9 +157,9 @@ Result<Amount> amount_in_cell(const std::string& cell, const std::optional<Curre
 /// The first cell has an address, a payment link or, in a club, a member's name. A link's amount
 /// must agree with the row's, and the row's note replaces the link's.
 Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Currency>& currency) {
-    const bool is_link = looks_like_link(cells[0]);
-    auto link =
-        is_link ? light::link_from_text(cells[0]) : light::Link{.server = {}, .address = cells[0]};
+    const bool is_link = looks_like_link(cells[person_cell]);
+    auto link = is_link ? light::link_from_text(cells[person_cell])
+                        : light::Link{.server = {}, .address = cells[person_cell]};
     if (!link) return link;
     if (link->address.empty())
         return unexpected{input_error("this row has no address", "add one, or remove the row")};
@@ -160,10 +169,10 @@ Result<light::Link> payee_in_cells(const Cells& cells, const std::optional<Curre
         link->name = name->text();
     }
     link->address = ascii_lower_case(link->address);
-    if (!cells[2].empty()) link->note = cells[2];
+    if (!cells[note_cell].empty()) link->note = cells[note_cell];
     if (auto plain = light::check_note(link->note); !plain) return unexpected{plain.error()};
-    if (cells[1].empty() && link->amount) return link;
-    const auto amount = amount_in_cell(cells[1], currency);
+    if (cells[amount_cell].empty() && link->amount) return link;
+    const auto amount = amount_in_cell(cells[amount_cell], currency);
     if (!amount) return unexpected{amount.error()};
     if (link->amount.value_or(*amount) != *amount)
         return unexpected{input_error(
@@ -198,7 +207,7 @@ Result<std::vector<ListedRow>> read_members(const std::string& path, std::option
     std::set<std::string> names;
     return read_rows(
         path, {"name", "amount"}, currency, flags, [&](const Cells& cells) -> Result<light::Link> {
-            const auto read = MemberName::of(cells[0]);
+            const auto read = MemberName::of(cells[person_cell]);
             if (!read) return unexpected{read.error()};
             const std::string& name = read->text();
             if (!names.insert(read->key()).second)
@@ -207,7 +216,7 @@ Result<std::vector<ListedRow>> read_members(const std::string& path, std::option
             if (names.size() > payees_max)
                 return unexpected{input_error(
                     fmt::format("a list has at most {} names", payees_max), "split it")};
-            const auto own = amount ? *amount : amount_in_cell(cells[1], currency);
+            const auto own = amount ? *amount : amount_in_cell(cells[amount_cell], currency);
             if (!own) return unexpected{own.error()};
             return light::Link{.server = {}, .amount = *own, .name = name};
         });

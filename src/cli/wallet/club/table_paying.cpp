@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Pays the rows of a CSV table. `pay_table` compares them with the wallet's payments to find the
+// unpaid ones (the *plan*), asks the user, and pays them in as many payments as they need.
 #include "cli/wallet/club/table_paying.hpp"
 
 #include <fmt/format.h>
@@ -22,7 +24,7 @@ PublicKeyHash owner_in(const std::string& address) {
 }
 
 /// Gives each row that has only a member's name her address.
-Result<void> find_members(std::vector<ListedRow>& rows, ClubDriver& club) {
+Result<void> look_up_members(std::vector<ListedRow>& rows, ClubDriver& club) {
     for (ListedRow& row : rows) {
         if (row.member.empty()) continue;
         const auto member = club.treasury().members().payee(row.member);
@@ -48,12 +50,12 @@ Result<std::vector<ListedRow>> foreign_rows(const std::vector<ListedRow>& rows,
     const auto genesis = wallet.genesis();
     if (!genesis) return unexpected{genesis.error()};
     std::vector<ListedRow> foreign;
-    std::map<std::string, std::size_t> times;
-    for (const ListedRow& row : rows) ++times[row.link.address];
+    std::map<std::string, std::size_t> rows_per_address;
+    for (const ListedRow& row : rows) ++rows_per_address[row.link.address];
     for (const ListedRow& row : rows) {
         if (auto fits = check_network(row.link.network, *genesis); !fits)
             return row.refusal(fits.error().what, fits.error().advice);
-        if (row.link.kind == light::Link::Kind::once && times[row.link.address] > 1)
+        if (row.link.kind == light::Link::Kind::once && rows_per_address[row.link.address] > 1)
             return row.refusal("this link asks for one payment, but another row has its address",
                                "remove one");
         const auto is_own = wallet.owns(row.link.address);
@@ -91,20 +93,20 @@ Result<TablePlan> plan_rows(const std::vector<ListedRow>& rows, WalletBackend& w
                            : plan_table(table, *statement, run, *facts);
 }
 
-/// Returns how many rows go into the next payment. A row with an order id needs up to three times
-/// the space, so fewer fit. One payee's rows then stay in one payment if they fit. Their ids are
-/// numbered by rising amount, so an edit of the table can give a row another id. If the rows were
-/// split, one part could share no id with an undone payment of the earlier table, and the ledger
-/// could confirm both.
+/// Returns how many rows go into the next payment. Rows with order ids are larger, so fewer fit.
 std::size_t rows_in_next_payment(std::span<const Payout> rest) {
     const std::size_t most = rest.front().id ? payees_max / 2 : payees_max;
     if (rest.size() <= most || !rest.front().id) return std::min(most, rest.size());
+    // Keep one payee's rows together if they fit, so that she is not paid twice. Editing the table
+    // can shift ids between her rows. A payment with only some of them might then share no id with
+    // an undone payment from before the edit, and the ledger could confirm both.
     std::size_t count = most;
     while (count > 0 && owner_in(rest[count - 1].address) == owner_in(rest[most].address)) --count;
     return count == 0 ? most : count;
 }
 
-/// `other_signers` is the warning about a link with an epoch unknown to the wallet, or empty.
+/// Has the user accept each doubt: rows that were paid long ago, a similar run, and the warning
+/// `other_signers`, which is empty unless a link names an epoch that the wallet does not know.
 Result<void> settle_doubts(const TablePlan& plan, const std::string& other_signers,
                            const Doubts& doubts) {
     Result<void> settled;
@@ -179,21 +181,23 @@ CLI::Option* add_run_flag(CLI::App& app, RunTerms& run, const std::string& help)
 Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const RunTerms& run) {
     const auto opened = open_backend(flags.location, WalletUse::pay);
     const auto currency = opened ? (*opened)->currency() : std::nullopt;
-    auto all = read_payees(path, currency, flags.location);
-    if (!all) return unexpected{all.error()};
+    auto table = read_payees(path, currency, flags.location);
+    if (!table) return unexpected{table.error()};
     if (!opened) return unexpected{opened.error()};
     WalletBackend& wallet = **opened;
     const auto club =
         currency ? ClubDriver::open(wallet, flags.location, ClubDriver::Use::decide) : nullptr;
     if (!club) return unexpected{club.error()};
-    if (auto found = currency ? find_members(*all, **club) : Result<void>{}; !found) return found;
-    const auto rows = foreign_rows(*all, wallet);
+    if (auto found = currency ? look_up_members(*table, **club) : Result<void>{}; !found)
+        return found;
+    const auto rows = foreign_rows(*table, wallet);
     if (!rows) return unexpected{rows.error()};
     const auto replan = [&] { return plan_rows(*rows, wallet, club->get(), run); };
     const auto plan = replan();
     if (!plan) return unexpected{plan.error()};
-    if (auto meant = currency ? confirm_members(*rows, *plan, **club) : Result<void>{}; !meant)
-        return meant;
+    if (auto accepted = currency ? confirm_members(*rows, *plan, **club) : Result<void>{};
+        !accepted)
+        return accepted;
     std::vector<Payout> payouts;
     std::map<std::size_t, std::string> lines;  // in the order of the table
     std::string other_signers;
@@ -208,10 +212,10 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
     }
     for (const auto& [position, line] : lines) say_aside(line);
     const std::string summary = fmt::format("{} for {} of {} rows", money_text(plan->sum, currency),
-                                            payouts.size(), all->size());
+                                            payouts.size(), table->size());
     say_aside(fmt::format("{}paying {}\n", plan->remarks, summary));
-    if (auto meant = settle_doubts(*plan, other_signers, flags.location.doubts); !meant)
-        return meant;
+    if (auto accepted = settle_doubts(*plan, other_signers, flags.location.doubts); !accepted)
+        return accepted;
     if (auto agreed = payouts.empty() ? Result<void>{} : confirm_plan(*plan, wallet, replan);
         !agreed)
         return agreed;
@@ -223,7 +227,7 @@ Result<void> pay_table(const std::string& path, const PaymentFlags& flags, const
                  {{"txids", txids},
                   {"amount", in_json(plan->sum)},
                   {"rows", payouts.size()},
-                  {"skipped", all->size() - payouts.size()},
+                  {"skipped", table->size() - payouts.size()},
                   {"unknown_epoch", !other_signers.empty()}},
                  "paid " + summary + '\n');
     if (!flags.location.is_json) say_finality(wallet, *ids);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `bezant wallet vouchers`, `take-back` and `redeem` (docs/design/light.md, "Vouchers and tables").
+// Issuing pays one coin to a new key for each name of a list, and prints the keys as links.
+// Redeeming and taking back both spend such a coin: to the holder's wallet, or to the issuer's.
 #include <fmt/format.h>
 #include <thread>
 #include "cli/common/fitted_text.hpp"
@@ -52,7 +54,7 @@ struct Issuer {
     }
 
     /// Reads the vouchers again, without a time limit, until no funding or take-back is pending.
-    Result<void> settle() {
+    Result<void> await_confirmations() {
         for (int tries = 1;; ++tries) {
             auto known = read();
             book.recognise(orders);
@@ -92,19 +94,19 @@ Result<Issuer> open_issuer(const WalletLocation& location) {
                   *invitation,        prefix,
                   facts->currency,    *std::move(club)};
     if (issuer.club) issuer.book.inherit(issuer.club->keys().vouchers);
-    if (auto known = issuer.settle(); !known) return unexpected{known.error()};
+    if (auto known = issuer.await_confirmations(); !known) return unexpected{known.error()};
     return issuer;
 }
 
-/// Fills `issuer.orders` from the rows; in a club, with each member's present name and id. Unless
-/// `may_repeat` (--again), it refuses a member's former name, and a new name with the *outline* of
-/// another: the same letters apart from case, accents, umlauts as ae/oe/ue, punctuation and spaces.
-Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, bool may_repeat) {
+/// Fills `issuer.orders` from the rows; in a club, with each member's present name and id. So that
+/// nobody gets two vouchers, it refuses a member's former name, and a new name that differs from
+/// another only in spelling (equal `outline_of`). `may_repeat` (--again) allows both.
+Result<void> collect_orders(Issuer& issuer, const std::vector<ListedRow>& rows, bool may_repeat) {
     std::set<MemberId> ids;
-    std::map<std::string, std::string> outlines;
+    std::map<std::string, std::string> names_by_outline;
     if (issuer.club)
         for (const KnownMember& each : issuer.club->treasury().members().all())
-            outlines.emplace(outline_of(each.name), each.name);
+            names_by_outline.emplace(outline_of(each.name), each.name);
     for (const ListedRow& row : rows) {
         VoucherOrder& order =
             issuer.orders.emplace_back(row.where, row.link.name, row.link.amount.value());
@@ -116,10 +118,12 @@ Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, boo
                                member.error().advice + " or, for another person, add --again");
         if (member.value_or(nullptr) != nullptr) {
             order.name = (*member)->shown();
-        } else if (const auto [like, is_new] = outlines.emplace(outline_of(order.name), order.name);
-                   !is_new && !may_repeat) {
-            return row.refusal(like->second + " may be the same name, in another spelling",
-                               "correct the row or, for another person, add --again");
+        } else {
+            const auto [similar, is_new] =
+                names_by_outline.emplace(outline_of(order.name), order.name);
+            if (!is_new && !may_repeat)
+                return row.refusal(similar->second + " may be the same name, in another spelling",
+                                   "correct the row or, for another person, add --again");
         }
         order.member = treasury.member_id(row.link.name);
         if (!ids.insert(order.member).second)
@@ -129,8 +133,8 @@ Result<void> take_orders(Issuer& issuer, const std::vector<ListedRow>& rows, boo
     return {};
 }
 
-/// Prints all orders, asks at a terminal, and funds the `unfunded` ones in one payment. If the
-/// wallet may write entries, it first enters new members. The random bytes salt the vouchers' keys.
+/// Prints all orders, asks for confirmation, and funds the `unfunded` ones in one payment. If the
+/// wallet may write the club's register, it first adds the new members to that.
 Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
                            std::span<const VoucherOrder> unfunded, const FeeFlags& fee) {
     Amount sum;
@@ -151,9 +155,9 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
             !entered)
             return entered;
     }
-    const auto paid = issuer.wallet->send_many(
-        issuer.book.payouts_for(unfunded, system::random_bytes<PublicKeyHash>()), fee,
-        issuer.book.next_idempotency_key(), {});
+    const auto key_salt = system::random_bytes<PublicKeyHash>();
+    const auto paid = issuer.wallet->send_many(issuer.book.payouts_for(unfunded, key_salt), fee,
+                                               issuer.book.next_idempotency_key(), {});
     if (!paid) return unexpected{paid.error()};
     return {};
 }
@@ -163,14 +167,15 @@ Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
 Result<std::vector<light::Link>> write_vouchers(Issuer& issuer,
                                                 std::span<const VoucherOrder> orders,
                                                 const std::string& sheet) {
-    const auto repeatable = [](Error failure) {
+    const auto with_advice_to_repeat = [](Error failure) {
         failure.advice += fmt::format(
             "{}then repeat this command with the same list: it writes the sheet, and pays for no "
             "name twice",
             failure.advice.empty() ? "" : "; ");
         return unexpected{std::move(failure)};
     };
-    if (auto known = issuer.settle(); !known) return repeatable(known.error());
+    if (auto known = issuer.await_confirmations(); !known)
+        return with_advice_to_repeat(known.error());
     std::vector<light::Link> links;
     for (const VoucherOrder& order : orders) {
         const IssuedVoucher* const made = issuer.book.named(order.name);
@@ -180,7 +185,7 @@ Result<std::vector<light::Link>> write_vouchers(Issuer& issuer,
         if (made->has_secret()) links.push_back(issuer.link_of(*made));
     }
     if (auto written = write_sheet(sheet, links, issuer.currency); !written)
-        return repeatable(written.error());
+        return with_advice_to_repeat(written.error());
     return links;
 }
 
@@ -198,7 +203,7 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
     auto issuer = open_issuer(flags.location);
     if (!issuer) return unexpected{issuer.error()};
     if (auto usable = check_server_of_sheet(issuer->invitation.server); !usable) return usable;
-    if (auto taken = take_orders(*issuer, *rows, flags.may_repeat); !taken) return taken;
+    if (auto added = collect_orders(*issuer, *rows, flags.may_repeat); !added) return added;
     const std::vector<VoucherOrder>& orders = issuer->orders;
     const auto unfunded = issuer->book.unfunded(orders, flags.may_repeat);
     if (!unfunded) return unexpected{unfunded.error()};
@@ -218,13 +223,13 @@ Result<void> issue_vouchers(VoucherFlags& flags) {
 }
 
 /// Signs a payment of a voucher's coin to the issuer's wallet.
-using Taking = std::function<Transaction(const Voucher&, Amount, const OrderId&)>;
+using SignTakeBack = std::function<Transaction(const Voucher&, Amount, const OrderId&)>;
 
 /// Takes back coins that somebody sent to a voucher's address, mistaking it for a member's, and
 /// returns the sum that the server accepted. It skips a coin of at most twice the `reserve`, which
 /// is the fee for redeeming (0 in a club).
 Result<Amount> take_misdirected(const Issuer& issuer, const BlockHash& genesis,
-                                const WalletServer& server, const Taking& taking) {
+                                const WalletServer& server, const SignTakeBack& sign_take_back) {
     const VoucherBook& book = issuer.book;
     std::map<PublicKeyHash, Voucher> by_owner;
     std::vector<PublicKeyHash> owners;
@@ -235,6 +240,7 @@ Result<Amount> take_misdirected(const Issuer& issuer, const BlockHash& genesis,
     if (!chain) return unexpected{chain.error()};
     const auto fetched = server.payments_of(owners, {Height{0}, genesis}, chain->tip);
     if (!fetched) return unexpected{fetched.error()};
+    // Collect the outputs to these addresses, except the vouchers' own coins. Then drop spent ones.
     std::map<OutPoint, Output> coins;
     for (const ChainPayment& each : fetched->payments) {
         const std::vector<Output>& outputs = each.transaction.outputs;
@@ -249,9 +255,9 @@ Result<Amount> take_misdirected(const Issuer& issuer, const BlockHash& genesis,
         for (const Input& input : each.transaction.inputs) coins.erase(input.previous);
     Amount sum;
     for (const auto& [coin, output] : coins) {
-        const auto outcome = server.redeem(
-            taking({by_owner.at(output.owner).secret, coin},
-                   Amount{output.amount.value - book.reserve().value}, id_of_misdirected(coin)));
+        const auto outcome = server.redeem(sign_take_back(
+            {by_owner.at(output.owner).secret, coin},
+            Amount{output.amount.value - book.reserve().value}, id_of_misdirected(coin)));
         if (!outcome) return unexpected{outcome.error()};
         if (*outcome == light::Redeemed::now) add(sum, output.amount);
     }
@@ -302,47 +308,49 @@ Result<std::vector<IssuedVoucher>> chosen_vouchers(const VoucherFlags& flags,
 
 Result<void> take_vouchers_back(VoucherFlags& flags) {
     if (auto found = flags.location.find_file(); !found) return found;
-    if (flags.chosen.empty() == !flags.is_all && !flags.is_only_misdirected)
+    const bool has_names = !flags.chosen.empty();
+    if (has_names == flags.is_all && !flags.is_only_misdirected)
         return unexpected{
             usage_error("which vouchers are meant?", "give either names and numbers, or --all")};
     auto issuer = open_issuer(flags.location);
     if (!issuer) return unexpected{issuer.error()};
     const auto chosen = chosen_vouchers(flags, issuer->book);
     if (!chosen) return unexpected{chosen.error()};
-    if (auto agreed = chosen->empty()
-                          ? Result<void>{}
-                          : ask_to_go_on(fmt::format(
-                                "Vouchers: {}. Take back those that are unused?", chosen->size()));
-        !agreed)
-        return agreed;
+    if (!chosen->empty()) {
+        auto agreed = ask_to_go_on(
+            fmt::format("Vouchers: {}. Take back those that are unused?", chosen->size()));
+        if (!agreed) return agreed;
+    }
     const auto genesis = issuer->wallet->genesis();
     if (!genesis) return unexpected{genesis.error()};
     const auto address = issuer->wallet->new_address("voucher taken back");
     if (!address) return unexpected{address.error()};
     const Address payee = address_from_text(*address, issuer->prefix).value();
     const WalletServer server{issuer->invitation.server, *genesis};
-    const auto taking = [&](const Voucher& voucher, Amount amount, const OrderId& id) {
+    const auto sign_take_back = [&](const Voucher& voucher, Amount amount, const OrderId& id) {
         return redemption_of(voucher, amount, payee, flags.fee.fee_rate.value_or(0), *genesis, id);
     };
     // A used voucher is no error. A treasurer lacks the secrets of those used before her term.
     for (const IssuedVoucher& each : *chosen) {
         if (!each.has_secret()) continue;
-        if (const auto outcome = server.redeem(taking(each.voucher, each.amount, {})); !outcome)
+        if (const auto outcome = server.redeem(sign_take_back(each.voucher, each.amount, {}));
+            !outcome)
             return unexpected{outcome.error()};
     }
-    const auto misdirected = take_misdirected(*issuer, *genesis, server, taking);
+    const auto misdirected = take_misdirected(*issuer, *genesis, server, sign_take_back);
     if (!misdirected) return unexpected{misdirected.error()};
     if (*misdirected > Amount{} || flags.is_only_misdirected)
         say_aside(fmt::format(
             "{} that was sent to the addresses of vouchers is on its way to this wallet\n",
             money_text(*misdirected, issuer->currency)));
-    if (auto known = issuer->settle(); !known) return known;
+    if (auto known = issuer->await_confirmations(); !known) return known;
     if (!flags.is_only_misdirected || flags.location.is_json)
         print_taken_back(*chosen, *issuer, flags.location.is_json);
     return {};
 }
 
-/// Returns an address of the wallet with a topic or a mark that shows its income as a voucher's.
+/// Returns the address to which a voucher is redeemed. So that the history shows the money as a
+/// voucher's, the address gets a special topic in a club, and otherwise a mark in the records.
 Result<Address> redeeming_address(WalletBackend& wallet) {
     const auto text = wallet.new_address(wallet.currency() ? "" : voucher_label);
     if (!text) return unexpected{text.error()};

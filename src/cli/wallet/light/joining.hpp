@@ -13,9 +13,10 @@
 
 namespace bezant::cli {
 
-// How a command reads --server, learns the network from new servers, and tells the user of them.
+// Joins a light wallet to servers. A command parses --server (`links_of`), asks the servers which
+// network they serve (`network_of_servers`), and builds the wallet's light file (`first_state`).
 
-/// The timeouts (without a byte, and in all) for a server on which the wallet depends.
+/// The idle timeout and the total timeout for a server on which the wallet depends.
 inline constexpr WebClient::Patience patience_with_only_server{std::chrono::seconds{10},
                                                                std::chrono::seconds{60}};
 
@@ -28,27 +29,28 @@ inline constexpr WebClient::Patience patience_with_further_server{std::chrono::s
 
 CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, const char* help);
 
-/// Reads the values of --server: URLs, or *invitations*, which also name a network, and may name a
-/// checkpoint and *further servers*. All invitations must be to one network.
+/// Parses the values of --server: URLs or invitations. An invitation may also name a checkpoint,
+/// and fallback servers. All invitations must be to one network.
 [[nodiscard]] Result<std::vector<light::Link>> links_of(const std::vector<std::string>& servers);
 
-/// Asks the links' servers for their network, and returns the first answer that fits the
-/// invitations and, if given, `genesis`. While these servers fail or are silent, it asks the
-/// invitations' further servers, in their order. If none fits, it tries again for `wait_seconds`.
+/// Returns the first network that a server reports and that matches the invitations and `genesis`.
+/// If the links' servers fail or are slow, it asks the fallback servers, in their order. While the
+/// servers cannot be reached, it retries for `wait_seconds`.
 [[nodiscard]] Result<light::Network> network_of_servers(std::span<const light::Link> links,
                                                         const std::optional<BlockHash>& genesis,
                                                         std::uint32_t wait_seconds);
 
-/// If `network` came from a further server, adds that server to `links`, so that one of them runs.
+/// If a fallback server supplied `network`, adds it to `links`, so the wallet has a working server.
 void add_stand_in(std::vector<light::Link>& links, const light::Network& network);
 
-/// Returns a wallet's first stored state. If its keys may have been used, it checks all headers.
-/// The network's checkpoint then only sets the minimum chain work, and only if a link names one.
+/// Returns the content of a new light file. A wallet with fresh keys starts at the network's
+/// checkpoint. One with used keys starts at the genesis block, and takes only the minimum chain
+/// work from the checkpoint, provided that a link names one.
 [[nodiscard]] light::StoredState first_state(light::Network network,
                                              std::span<const light::Link> links,
                                              const keys::Keyring& keyring, light::KeyAge age);
 
-/// Says on standard error what a wallet trusts a new server with.
+/// Says on standard error that a new server learns the addresses, and can withhold payments.
 void explain_trust(const std::string& server);
 /// Says on standard error which servers the wallet has added by itself.
 void explain_signers_servers(const std::vector<std::string>& servers);

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// `open` locks and reads a light wallet's files. `sync` is the event loop: it posts the requests of
+// the Synchronizer (`wallet_.source()`) over HTTP, and hands it the replies.
 #include "cli/wallet/light/light_driver.hpp"
 
 #include <fmt/format.h>
@@ -17,12 +19,12 @@ namespace bezant::cli {
 
 namespace {
 
-/// A busy server, or one that fails after progress, is retried this long after the last progress.
+/// A sync retries a busy or interrupted server for this long after its last progress.
 constexpr double retrying_seconds = 10;
 constexpr double saving_seconds = 1;
 
-bool has_problem(const light::LightWallet& wallet, const auto& is_meant) {
-    return std::ranges::any_of(wallet.source().problems(system::time_of_day()), is_meant,
+bool has_problem(const light::LightWallet& wallet, const auto& matches_kind) {
+    return std::ranges::any_of(wallet.source().problems(system::time_of_day()), matches_kind,
                                &light::Problem::kind);
 }
 
@@ -74,11 +76,12 @@ private:
     std::optional<double> advanced_at_;  ///< the time of the last progress, in `seconds()`
 };
 
-/// Returns the wallet's stored state or, on first use, a new one. If a fallback server of an
-/// invitation has answered in place of those in `links`, it is added to them.
-Result<light::StoredState> state_for(const LightFlags& flags, const keys::WalletFile& file,
-                                     std::vector<light::Link>& links,
-                                     std::optional<light::StoredState> first) {
+/// Reads the light file. Without one, returns `first`, or else builds a state for the network that
+/// the servers in `links` report. If only a fallback server answers, it is added to `links`.
+Result<light::StoredState> load_or_create_state(const LightFlags& flags,
+                                                const keys::WalletFile& file,
+                                                std::vector<light::Link>& links,
+                                                std::optional<light::StoredState> first) {
     if (node::has_light_file(flags.wallet)) return node::read_light_file(flags.wallet, file);
     if (first) return *std::move(first);
     if (links.empty()) {
@@ -96,10 +99,10 @@ Result<light::StoredState> state_for(const LightFlags& flags, const keys::Wallet
     return first_state(*network, links, file.keyring(), light::KeyAge::used);
 }
 
-Result<std::vector<system::FileLock>> locks_for(const std::string& wallet, LightDriver::Use use) {
+Result<std::vector<system::FileLock>> take_locks(const std::string& wallet, LightDriver::Use use) {
     std::vector<system::FileLock> locks;
-    auto own = lock_light_file(wallet);
-    if (!own) return unexpected{own.error()};
+    auto against_commands = lock_light_file(wallet);
+    if (!against_commands) return unexpected{against_commands.error()};
     if (use == LightDriver::Use::change) {
         auto against_nodes = system::FileLock::to_use(wallet);
         if (!against_nodes) {
@@ -109,12 +112,11 @@ Result<std::vector<system::FileLock>> locks_for(const std::string& wallet, Light
         }
         locks.push_back(*std::move(against_nodes));
     }
-    locks.push_back(*std::move(own));
+    locks.push_back(*std::move(against_commands));
     return locks;
 }
 
-/// An *offer* submits a pending payment to a server. `Offers` says whether a sync sends them.
-bool is_offer(const light::Outgoing& request) {
+bool submits_payment(const light::Outgoing& request) {
     return std::holds_alternative<light::Submit>(
         light::request_from_bytes(request.body).value().question);
 }
@@ -142,11 +144,11 @@ Result<std::unique_ptr<LightDriver>> LightDriver::open(const LightFlags& flags, 
                                                        std::optional<light::StoredState> first) {
     auto links = links_of(flags.servers);
     if (!links) return unexpected{links.error()};
-    auto locks = locks_for(flags.wallet, use);
+    auto locks = take_locks(flags.wallet, use);
     if (!locks) return unexpected{locks.error()};
     auto file = node::read_wallet_file(flags.wallet);
     if (!file) return unexpected{file.error()};
-    auto stored = state_for(flags, *file, *links, std::move(first));
+    auto stored = load_or_create_state(flags, *file, *links, std::move(first));
     if (!stored) return unexpected{stored.error()};
     auto store = node::LightStore::open(flags.wallet, *std::move(file), *std::move(stored),
                                         flags.node_folder);
@@ -172,18 +174,19 @@ Result<void> LightDriver::add_servers(const std::vector<light::Link>& links) {
     return {};
 }
 
-// A command ends before news could come, so it sends no long poll.
+// Long polls (`is_waiting`) are skipped: the command would end before their replies.
 void LightDriver::send_requests(Offers offers) {
     for (const light::Outgoing& request : wallet_.source().requests(system::time_of_day())) {
-        if (request.is_waiting || (offers == Offers::withhold && is_offer(request))) continue;
+        if (request.is_waiting || (offers == Offers::withhold && submits_payment(request)))
+            continue;
         client_.post(request.number, request.server + std::string{light::request_path},
                      request.body);
     }
 }
 
 void LightDriver::take_replies() {
-    const bool has_another = wallet_.stored().servers.size() > 1 && has_synced_server(wallet_);
-    const auto patience = has_another ? patience_with_further_server : patience_with_only_server;
+    const bool has_fallback = wallet_.stored().servers.size() > 1 && has_synced_server(wallet_);
+    const auto patience = has_fallback ? patience_with_further_server : patience_with_only_server;
     for (const WebClient::Ended& ended : client_.wait(patience)) {
         if (ended.reply) {
             wallet_.source().answered(ended.number, *ended.reply, system::time_of_day());
@@ -193,18 +196,18 @@ void LightDriver::take_replies() {
     }
 }
 
-// The owner's changes are saved before the first request. Servers can tell all later changes again,
-// so saving every `saving_seconds` is enough. Without a synced server, the loop goes on for
-// `wait_seconds`, or while a retry is worth the time.
+// The user's changes are saved before the first request. What the servers send can be fetched
+// again, so it is saved only every `saving_seconds`.
 Result<void> LightDriver::sync(Offers offers, std::chrono::steady_clock::time_point end) {
     if (auto saved = save(); !saved) return saved;
     SyncProgress progress{wallet_};
     for (double saved_at = 0; std::chrono::steady_clock::now() < end;) {
         send_requests(offers);
         if (wallet_.source().is_settled() || client_.is_idle()) {
-            const bool waits = progress.seconds() < flags_.wait_seconds;
-            if (has_synced_server(wallet_) || (!waits && !progress.is_worth_retrying())) break;
-            if (waits && client_.is_idle()) wallet_.source().wake();
+            const bool has_time_left = progress.seconds() < flags_.wait_seconds;
+            if (has_synced_server(wallet_)) break;
+            if (!has_time_left && !progress.is_worth_retrying()) break;
+            if (has_time_left && client_.is_idle()) wallet_.source().wake();  // ends any back-off
         }
         take_replies();
         progress.update();
@@ -218,13 +221,13 @@ Result<void> LightDriver::sync(Offers offers, std::chrono::steady_clock::time_po
     return save();
 }
 
-/// Tells the owner, once, which further servers she could add. No payments are involved.
+/// Suggests further servers to the user, once. Despite its name, it is unrelated to `Offers`.
 void LightDriver::tell_offers() {
     if (!std::exchange(has_told_offers_, true))
         explain_offers(wallet_.source().offered_servers(named_servers_));
 }
 
-/// A new URL that serves no wallets of this network is a mistake, and is not remembered.
+/// Removes the newly added servers that serve another network, and fails if there was one.
 Result<void> LightDriver::forget_wrong_servers() {
     std::optional<Error> failure;
     for (const light::Problem& problem : wallet_.source().problems(system::time_of_day())) {
@@ -239,17 +242,17 @@ Result<void> LightDriver::forget_wrong_servers() {
     return unexpected{*failure};
 }
 
-// Deriving more keys needs the password, and so does raising an old gap limit. Missing keys are
-// worth a prompt; for the gap limit alone, the wallet is unlocked only with a password file.
+// Syncs, and then unlocks the wallet if it needs more keys. An old, low gap limit (the number of
+// unused addresses that are watched) is not worth a prompt, so only a password file raises it.
 Result<void> LightDriver::refresh(Offers offers) {
     if (auto synced = sync(offers); !synced) return synced;
-    if (auto right = forget_wrong_servers(); !right) return right;
+    if (auto checked = forget_wrong_servers(); !checked) return checked;
     const bool can_ask = system::is_terminal(system::standard_input) && errors_go_to_terminal();
-    if (wallet_.keyring().has_old_gap_limit() && has_secret() && !flags_.password_file.empty())
+    const bool has_password_file = !flags_.password_file.empty();
+    if (wallet_.keyring().has_old_gap_limit() && has_secret() && has_password_file)
         return unlock(offers);
-    if (!wallet_.keyring().lacks_keys() || !has_secret() ||
-        (flags_.password_file.empty() && !can_ask))
-        return {};
+    const bool can_get_password = has_password_file || can_ask;
+    if (!wallet_.keyring().lacks_keys() || !has_secret() || !can_get_password) return {};
     fmt::print(stderr, "the wallet has used up its keys, and derives more with its password\n");
     return unlock(offers);
 }

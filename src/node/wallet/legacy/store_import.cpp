@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// docs/spec/formats.md, "Wallet records", has the fields that these decoders read or skip.
+// The first release kept a wallet's records in the node's RocksDB store. This file copies three
+// kinds to the wallet's SQLite database: the scan position, unconfirmed payments and idempotency
+// records. docs/spec/formats.md, "Wallet records", has the fields that the decoders read or skip.
 #include "node/wallet/legacy/store_import.hpp"
 
 #include <algorithm>
@@ -13,7 +15,7 @@ namespace {
 
 using store::Family;
 
-/// The byte after the wallet in a record's key: the scan's progress, or an unconfirmed payment.
+/// The kind of a record. Its key begins with the wallet's hash and this byte.
 enum class WalletRecord : std::uint8_t { position = 0, pending = 3 };
 
 Bytes record_key(const PublicKeyHash& wallet, WalletRecord record) {
@@ -22,44 +24,44 @@ Bytes record_key(const PublicKeyHash& wallet, WalletRecord record) {
     return key;
 }
 
-struct ReleasedPosition {
+struct ScanPosition {
     BlockHash tip;
-    std::uint32_t issued = 0;
+    std::uint32_t issued = 0;  ///< the number of addresses that were handed out
 };
 
-ReleasedPosition decode_released_position(Decoder& in) {
-    ReleasedPosition position{.tip = in.fixed<BlockHash>("tip")};
+ScanPosition decode_legacy_position(Decoder& in) {
+    ScanPosition position{.tip = in.fixed<BlockHash>("tip")};
     (void)in.raw(4 + 4, "birthday and used");
     position.issued = in.u32("issued");
     (void)in.raw(4 + 3 * 4, "other counts");
     return position;
 }
 
-/// The record has no field for the spent coins. If the wallet pays nothing, its "counterparts" are
-/// those coins. Otherwise the wallet has the transactions that created them.
-PaymentFacts decode_released_payment(Decoder& in) {
+/// A record's *counterparts* are the payees of an outgoing payment, or the spent coins of an
+/// incoming one. Only the latter are kept: the wallet can look up its own spent coins.
+PaymentFacts decode_legacy_payment(Decoder& in) {
     (void)in.fixed<TransactionId>("transaction id");
     const Time seen_at = from_unix_seconds(in.u32("time"));
     (void)in.raw(1 + 8, "kind and received");
-    const bool we_pay = in.u64("sent") > 0;
+    const bool is_outgoing = in.u64("sent") > 0;
     (void)in.raw(8 + 4, "fee and counterparts");
-    std::vector<Output> others(in.size("counterpart count", output_bytes));
-    for (Output& other : others)
-        other = {Amount{in.u64("amount")}, in.fixed<PublicKeyHash>("owner")};
+    std::vector<Output> counterparts(in.size("counterpart count", output_bytes));
+    for (Output& counterpart : counterparts)
+        counterpart = {Amount{in.u64("amount")}, in.fixed<PublicKeyHash>("owner")};
     PaymentFacts facts = facts_of(decode_transaction(in), {}, {}, seen_at);
-    if (!we_pay && others.size() <= facts.spent.size())
-        std::ranges::copy(others, facts.spent.begin());
+    if (!is_outgoing && counterparts.size() <= facts.spent.size())
+        std::ranges::copy(counterparts, facts.spent.begin());
     (void)in.raw(in.size("rival count", TransactionId::size_bytes) * TransactionId::size_bytes,
                  "rival");
     return facts;
 }
 
-IdempotencyRecord decode_released_invoice(Decoder& in) {
-    IdempotencyRecord invoice;
-    invoice.receipt = {in.fixed<TransactionId>("transaction id"), Amount{in.u64("paid")},
-                       Amount{in.u64("fee")}};
-    invoice.order = in.fixed<Hash256>("order");
-    return invoice;
+IdempotencyRecord decode_legacy_idempotency(Decoder& in) {
+    IdempotencyRecord idempotency;
+    idempotency.receipt = {in.fixed<TransactionId>("transaction id"), Amount{in.u64("paid")},
+                           Amount{in.u64("fee")}};
+    idempotency.order = in.fixed<Hash256>("order");
+    return idempotency;
 }
 
 }  // namespace
@@ -70,28 +72,29 @@ Result<bool> import_released_records(Driver& driver, const PublicKeyHash& wallet
     store::Database& store = driver.database();
     const auto record = store.get(Family::wallet, record_key(wallet, WalletRecord::position));
     if (!record) return false;
-    const ReleasedPosition position = stored_value(store, *record, decode_released_position);
-    if (content.imports.contains(sha256(*record))) {
+    const ScanPosition position = stored_value(store, *record, decode_legacy_position);
+    const bool is_imported = content.imports.contains(sha256(*record));
+    if (is_imported) {
         store_counts(store, wallet, {.issued = position.issued});
         return false;
     }
-    // If an earlier database had these payments, the owner may have abandoned them since. They then
-    // get the time 0, so that they have expired and are not submitted again.
+    // Counts in the store show that an earlier database had these payments, and the user may have
+    // abandoned them there. The time 0 marks them as expired, so they are not submitted again.
     const Time offered_at = counts_in_store(store, wallet) ? Time{} : now;
     const BlockTree& blocks = driver.archive().blocks();
     const Height height = blocks.height_of(blocks.find(position.tip).value_or(genesis_index));
-    const Bytes pending = record_key(wallet, WalletRecord::pending);
+    const Bytes payment_prefix = record_key(wallet, WalletRecord::pending);
     if (const auto begun = database.begin(true); !begun) return unexpected{begun.error()};
     store.scan(Family::wallet, [&](ByteView key, ByteView value) {
-        // The store does not say to which wallet an idempotency record belongs, so all are copied.
-        // Each is stored under a hash that includes its wallet, so no order finds another's.
+        // An idempotency record's key is the hash of wallet and idempotency key. The wallet cannot
+        // be told from it, so all records are copied; those of other wallets never match an order.
         if (key.size() == Hash256::size_bytes) {
-            IdempotencyRecord invoice = stored_value(store, value, decode_released_invoice);
-            invoice.key = Hash256::from(key.first<Hash256::size_bytes>());
-            database.put(invoice);
-        } else if (key.size() > pending.size() &&
-                   std::ranges::equal(key.first(pending.size()), pending)) {
-            PaymentFacts facts = stored_value(store, value, decode_released_payment);
+            IdempotencyRecord idempotency = stored_value(store, value, decode_legacy_idempotency);
+            idempotency.key = Hash256::from(key.first<Hash256::size_bytes>());
+            database.put(idempotency);
+        } else if (key.size() > payment_prefix.size() &&
+                   std::ranges::equal(key.first(payment_prefix.size()), payment_prefix)) {
+            PaymentFacts facts = stored_value(store, value, decode_legacy_payment);
             facts.seen_height = next(height);
             facts.offered_at = offered_at;
             if (content.graph.find(facts.id) == nullptr) database.put(facts);

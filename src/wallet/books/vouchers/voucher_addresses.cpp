@@ -12,9 +12,13 @@ namespace bezant {
 
 namespace {
 
-/// Adds the owners of the vouchers that the wallet has funded. It knows them by their topic or by
-/// its records. A restored wallet without a currency has neither, so the amount counts, too: whole
-/// hundredths, plus the `voucher_reserve` for the fee of redeeming.
+/// Whether an amount is whole hundredths plus `voucher_reserve`, the fee for redeeming a voucher.
+bool looks_like_voucher_amount(Amount amount) {
+    return amount > hundredth && amount.value % hundredth.value == voucher_reserve.value;
+}
+
+/// Adds the key hashes of the vouchers that the wallet has funded. On a network without topics, a
+/// restored wallet, which has no records, can recognise them only by their amounts.
 void add_funded(std::set<PublicKeyHash>& owners, const WalletBooks& books,
                 const WalletRecords& records) {
     for (const PaymentFacts* payment : books.voucher_payments()) {
@@ -22,8 +26,7 @@ void add_funded(std::set<PublicKeyHash>& owners, const WalletBooks& books,
         for (std::uint32_t i = 0; i < outputs.size(); ++i) {
             if (books.is_change(payment, i) || is_reference(payment->transaction, i)) continue;
             if (is_kind(address_paid_by(payment->transaction, i).topic, TopicKind::voucher) ||
-                (outputs[i].amount > hundredth &&
-                 outputs[i].amount.value % hundredth.value == voucher_reserve.value) ||
+                looks_like_voucher_amount(outputs[i].amount) ||
                 !records.voucher_name({payment->id, i}).empty())
                 owners.insert(outputs[i].owner);
         }
@@ -41,14 +44,15 @@ std::vector<Address> redeeming_addresses(const WalletBooks& books, const keys::K
     return addresses;
 }
 
-/// Adds the owners of the vouchers that were redeemed to the address `own`. A redemption spends one
-/// coin. With a currency its order id is all zeros; without one it has a single output.
+/// Adds the key hashes of the vouchers that were redeemed to the address `own`. A redemption spends
+/// only the voucher's coin. With a currency its order id is all zeros; otherwise it has one output.
 void add_redeemed(std::set<PublicKeyHash>& owners, const Address& own, const WalletBooks& books) {
     for (const Income& income : books.incomes_of(own)) {
         const Transaction& payment = income.payment->transaction;
-        const bool has_form = own.has_topic() ? ids_after(payment, 0) == std::vector{OrderId{}}
-                                              : payment.outputs.size() == 1;
-        if (has_form && payment.inputs.size() == 1 && !payment.is_coinbase())
+        const bool has_redemption_form = own.has_topic()
+                                             ? ids_after(payment, 0) == std::vector{OrderId{}}
+                                             : payment.outputs.size() == 1;
+        if (has_redemption_form && payment.inputs.size() == 1 && !payment.is_coinbase())
             owners.insert(public_key_hash(payment.inputs.front().public_key));
     }
 }
@@ -65,8 +69,9 @@ bool pays_voucher_address(const SendOrder& order, const WalletBooks& books,
         if (owners.contains(order.outputs[i].owner)) return true;
         if (!is_kind(order.payee_at(i).topic, TopicKind::voucher)) continue;
         const std::optional<OrderId> id = order.purpose_at(i).id;
-        // Funding a new voucher is allowed. Only such an order has an id that names a member.
-        if (!id || !member_in(*id)) return true;
+        // Only the id of an order that funds a voucher names a member.
+        const bool funds_new_voucher = id && member_in(*id);
+        if (!funds_new_voucher) return true;
     }
     return false;
 }
