@@ -110,7 +110,7 @@ Reply module_reply(std::string_view target, std::string_view body) {
         path == "/answered" || path == "/load" ? json::value() : json_or_null(body);
     const wallet::Call call{.open = open,
                             .club = club,
-                            .context = lenient_message<page::Context>(request),
+                            .context = wallet::request_in<page::Context>(request),
                             .now = Time{} + milliseconds(now)};
     const auto reply_with = [](const wallet::Answer& answer) {
         if (answer) return Reply{.body = json_text(*answer)};

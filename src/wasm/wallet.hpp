@@ -154,6 +154,17 @@ BOOST_DESCRIBE_STRUCT(Routes, (),
 
 using Answer = Result<json::value>;
 
+/// Reads a request. A member that is missing or wrong keeps its default. But a wrong item of a list
+/// stops the module, because an order without its members may concern all of them.
+template <class Request>
+[[nodiscard]] Request request_in(const json::value& value) {
+    Request request{};
+    Misfit misfit;
+    read_message<Dialect::page>(value, request, misfit);
+    CHECK(!misfit.has_broken_list, "the page's lists have items of the right type");
+    return request;
+}
+
 /// Dispatches a request to the function of `Table` with this name. Returns nothing if none has it.
 template <class Table>
 [[nodiscard]] std::optional<Answer> answer_by(std::string_view name, const Call& call,
@@ -161,7 +172,7 @@ template <class Table>
     std::optional<Answer> answer;
     visit_route<Table>(name, [&]<class Value, class... Request>(
                                  Result<Value> (*route)(const Call&, const Request&...)) {
-        const Result<Value> result = route(call, lenient_message<Request>(request)...);
+        const Result<Value> result = route(call, request_in<Request>(request)...);
         answer = result ? Answer{} : unexpected{result.error()};
         if constexpr (!std::is_void_v<Value>)
             if (result) answer = page_json(*result);

@@ -61,7 +61,7 @@ Result<MemberSheet> sheet_in(const Call& call, const page::Sheet& pasted) {
 
 /// Parses the members that a `moveIn` order imports. Its text is a JSON `Sheet` with their `cards`.
 Result<std::vector<Newcomer>> people_of_order(const Call& call, const std::string& text) {
-    const auto pasted = lenient_message<page::Sheet>(json_or_null(text));
+    const auto pasted = request_in<page::Sheet>(json_or_null(text));
     const auto sheet = sheet_in(call, pasted);
     auto people = sheet ? sheet->people() : unexpected{sheet.error()};
     const auto cards = pasted.cards.or_empty();

@@ -12,7 +12,7 @@
 // them all. Times are seconds since 1970.
 namespace bezant::web::page {
 
-/// Secrets, randomness and settings that the worker adds to a request, as far as that needs them.
+/// Secrets, randomness and settings that any request may have beside its own members.
 struct Context {
     std::string password;
     std::string seed;   ///< in hexadecimal; it serves in place of the password
@@ -265,8 +265,9 @@ struct Sale : Entry {
     std::size_t output = 0;
     std::string price{};  ///< empty if the payer chooses
     bool is_short = false;
-    bool is_foreign = false;   ///< it paid none of the bar's signs, so the price proves nothing
-    bool is_outdated = false;  ///< the register had withdrawn its sign
+    /// The wallet has standing requests, and this is none of them, so its price proves nothing.
+    bool is_foreign = false;
+    bool is_outdated = false;              ///< the register had withdrawn its sign
     std::optional<PaymentState> refund{};  ///< empty if none was tried
     bool can_refund = false;
     bool is_fresh = false;  ///< it was made in the last minutes
@@ -314,11 +315,11 @@ BOOST_DESCRIBE_STRUCT(Dues, (), (address, amount, note, run))
 
 /// What a club's register says of this wallet.
 struct Club {
-    OneOf<"", "member", "bar", "replaced"> role;
-    std::optional<FormerCard> former{};  ///< only if it is replaced
-    bool has_former = false;             ///< it may have replaced another wallet
-    bool is_read = false;                ///< if false, the other fields may be out of date
-    bool is_outdated = false;            ///< a later version has written what this page cannot read
+    OneOf<"", "member", "bar", "replaced"> role;  ///< the last is a member's or bar's former card
+    std::optional<FormerCard> former{};           ///< only if it is replaced
+    bool has_former = false;                      ///< it may have replaced another wallet
+    bool is_read = false;                         ///< if false, the other fields may be out of date
+    bool is_outdated = false;  ///< a later version has written what this page cannot read
     std::string address;
     std::string bar;                          ///< the bar's name
     std::string treasurer;                    ///< her address
@@ -379,13 +380,15 @@ struct View {
     std::vector<std::string> new_servers;      ///< of signers; added, but not yet acknowledged
     std::vector<std::string> offered_servers;  ///< that a link or a server names; not verified
     std::uint32_t entries = 0;                 ///< as in the request
-    std::vector<Entry> history;                ///< the newest payments
+    /// The newest payments. Crumbs from others do not count, and a tenth as many of them are
+    /// listed.
+    std::vector<Entry> history;
     std::vector<Entry> failures;  ///< own lost payments, however old, until the owner has seen them
     bool has_older = false;
     std::size_t unlisted_crumbs = 0;  ///< tiny payments of others between the listed ones
     std::optional<Handover> handover;
     std::string proof;  ///< the file that proves a conflict of signers, in hexadecimal; or empty
-    std::vector<PaymentRequest> requests;  ///< all standing ones and the newest others
+    std::vector<PaymentRequest> requests;  ///< all standing and some others, newest first
     bool has_older_requests = false;
     Till till;
     std::optional<Club> club;  ///< empty on a network of BZT

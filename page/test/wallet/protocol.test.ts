@@ -196,6 +196,9 @@ async function useCards(module: LooseModule, founder: Founder): Promise<void> {
   module.ask("report", atDesk);
   assert.match(module.ask("journal", { ...atDesk, isForHledger: true }), /cash-out, Mia/);
   module.ask("challenge", { ...atDesk, challenge: "00" });
+  // Without its member, this order would withdraw everybody's dues.
+  const spare: LooseModule = await module.another();
+  assert.throws(() => spare.ask("deskStep", { ...atDesk, kind: "withdraw", text: "May", members: [null] }), /items of the right type/);
 }
 
 async function joiningBy(module: LooseModule, link: string): Promise<object> {
