@@ -52,7 +52,7 @@ struct DeskStep {
     std::vector<Written<Phrase>> says{};
     std::vector<Written<Phrase>> warnings{};
     std::string address;  ///< of the card or the successor; or empty
-    std::string head;     ///< the register's last entry; the order fails if another follows
+    std::string head;     ///< the last entry seen; after a newer one, the order enters nothing
 };
 BOOST_DESCRIBE_STRUCT(DeskStep, (), (is_done, is_last, says, warnings, address, head))
 

@@ -18,6 +18,7 @@ page::FormerCard former_card(const Call& call, const PublicKeyHash& successor) {
     Amount held;
     for (const UnspentCoin& coin : call.light().books().unspent())
         if (coin.confirmations > 0) add(held, coin.output.amount);
+    // `payable` ignores the amount, so one blank output stands for any payee.
     const SendOrder all{.outputs = {Output{}}, .fee = {}};
     return {.successor = successor.is_zero() ? "" : call.text_of({successor}),
             .holds = text_unless_zero(held),
@@ -76,10 +77,12 @@ std::optional<page::Club> club_of(const Call& call) {
     const Register& book = treasury.club_register();
     const PublicKeyHash& own = call.club->club().own;
     // The card that has replaced this wallet, or the wallet itself; empty if it is not registered.
+    // It is all zeros while its member has no card.
     const auto present_card = present_card_of(book, own);
     std::string_view role = book.is_bar(own) ? "bar" : "member";
     if (present_card != own) role = present_card ? "replaced" : "";
     const auto member = book.member_at.find(own);
+    // The count matters only for a present card. If that has no member, it is the bar's.
     const std::size_t cards_ever_held = member != book.member_at.end()
                                             ? book.members.at(member->second).addresses.size()
                                             : book.bars.size();

@@ -94,6 +94,7 @@ std::optional<page::DeskAction> cancellation_of(const Call& call, const Register
     if (!is_booking(row.kind) || !book.bookings.contains(id) ||
         book.bookings.contains(id_of_cancellation(id)))
         return {};
+    // A write-off's reversal cannot be cancelled. Withdrawing dues has reversed their write-offs.
     if (row.kind == RowKind::write_off &&
         (row.is_reversal || book.charges.at(book.bookings.at(id).record.dues).withdrawn_at))
         return {};
@@ -137,6 +138,7 @@ page::DeskRow desk_row(const Call& call, const Treasury& treasury, const Journal
     std::string text = treasury.text_of(row);
     if (text.empty() && row.kind == RowKind::expense)
         text = call.light().stored().records.label(subject_of(row.coin));
+    // `refund_of` only tests the kind here: a refund or a voucher's redemption cannot be refunded.
     const auto no_earlier_refund = [](const OrderId&) { return std::nullopt; };
     const bool is_refundable = refund_of(row.payer, row.reference, no_earlier_refund).has_value();
     const bool is_kept_income = is_office(row.to) && !is_office(row.from) && row.refunded == 0;
@@ -266,7 +268,7 @@ Result<page::CashOut> DeskRoutes::cash_out(const Call& call, const page::CashReq
         const ClubOrder order{.kind = ClubOrder::Kind::cash_out,
                               .members = {fixed_from_hex<MemberId>(wanted.member).value()},
                               .sale = row->coin};
-        // A dry run of the order fails unless this member has paid, and may get cash for it.
+        // A dry run of the order fails if this is not her payment for cash, booked or not.
         const bool is_hers = next_step(order, {*treasury, {}, nullptr, {}}).has_value();
         cash.payments.push_back({desk_row(call, *treasury, *row), {is_hers}});
     }

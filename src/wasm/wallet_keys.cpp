@@ -283,8 +283,8 @@ Result<void> load(const Call& call, ByteView parts) {
 }
 
 // Returns the first three parts that `load` reads, and then the base's checksum. The base is empty
-// if the browser's copy is still valid. The state counts as saved even if the page fails to store
-// it: the page then reloads the old state, and the servers' data can be fetched again.
+// if the browser's copy is still valid. The state counts as saved even if storing fails: the page
+// then undoes a user's action by loading its old record, and servers' data can be fetched again.
 Bytes save(const Call& call) {
     (void)call.light().source().take_changed();
     keys::WalletFile& file = call.wallet().file;

@@ -58,6 +58,8 @@ Result<CheckedOrder> order_of(const Call& call, const page::Order& sent) {
     }
     const bool is_once = sent.kind == light::Link::Kind::once && !sent.may_repeat;
     const bool is_dues = club->kind == ClubPayment::Kind::dues;
+    // This wallet's earlier payments count towards `requested`. For dues it is the debt plus this
+    // wallet's booked payments, for another one-time request its amount, and otherwise 0.
     const Amount requested = is_dues ? club->requested : is_once ? club->amount : Amount{};
     return CheckedOrder{{.outputs = {{club->amount, address->owner}},
                          .fee = {},
@@ -125,7 +127,7 @@ std::multimap<std::string, PublicKeyHash> paid_names(const Call& call) {
     const light::LightWallet& light = call.light();
     std::multimap<std::string, PublicKeyHash> names;
     for (const auto& [subject, name] : light.stored().records.labels) {
-        if (subject.first != LabelKind::address) break;
+        if (subject.first != LabelKind::address) break;  // the addresses' labels sort first
         const Address address = address_of_record({subject.second}, light.keyring());
         if (!light.keyring().path_of(address.owner))
             names.emplace(likeness_of(name), address.owner);
@@ -291,7 +293,8 @@ Result<std::vector<page::Post>> Routes::redeem(const Call& call, const page::Red
     const std::vector<std::string> servers = own.source().synced_servers(call.now);
     if (servers.empty()) return unexpected{error_of(SendError::scanning, call, {})};
     // A club's voucher is for one member, and the treasurer may register the redeeming wallet as
-    // hers. So a wallet that is already in use needs the user's consent (`is_meant`).
+    // hers. So a wallet that is already in use needs the user's consent (`is_meant`). An empty
+    // list of requests tells the page to ask for it.
     const bool is_in_use = !own.stored().payments.empty() || !own.stored().records.requests.empty();
     if (is_in_use && !request.is_meant) return {};
     if (const auto warning = light::epoch_warning(link, own, call.now);

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Defines the flags that paying commands share, and reads the payee and the amount from them.
 #include "cli/wallet/payment_flags.hpp"
 
 #include <fmt/format.h>
@@ -29,7 +30,8 @@ Result<Payee> payee_in_link(const PaymentFlags& flags, const std::string& amount
     Payee payee{link->address, amount, link->note, link->network, {}, link->epoch};
     if (!link->amount) {
         // The payer chooses the amount. Only a topic in the address then shows which payments are
-        // for this request. The typed amount becomes `requested`; "all" is taken as 0.01.
+        // for this request. The typed amount becomes `requested`. "all" has no value yet, and 0
+        // would mean no request. It becomes 0.01, so an earlier payment of that much blocks it.
         const auto address = address_from_text(link->address, prefix_of_address(link->address));
         if (link->kind == light::Link::Kind::once && address && address->has_topic())
             payee.requested = amount_from_text(payee.amount).value_or(hundredth);

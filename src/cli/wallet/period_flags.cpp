@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Parses --since and --until, which limit a report to a period.
 #include "cli/wallet/period_flags.hpp"
 
 #include <algorithm>
@@ -45,6 +46,8 @@ void PeriodFlags::add_to(CLI::App& app, const std::string& zone) {
         ->check(is_date);
 }
 
+// A Period is in the local time of `zone`. So is a typed date, unless it ends with Z: then it is
+// UTC, and is converted. An empty flag does not parse, and sets no limit.
 Result<Period> PeriodFlags::read(const TimeZone& zone) const {
     const auto local = [&](const std::string& text, bool is_end) {
         const std::uint32_t moment =

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Parses a user's amounts: `written_amount` a table's cell, and `typed_amount` a command's
+// argument. A *reading* is an amount that a text may mean, with a decimal point or comma.
 #include "cli/wallet/typed_amount.hpp"
 
 #include <fmt/format.h>
@@ -34,6 +36,7 @@ Result<Amount> typed_amount(const std::string& text, const std::optional<Currenc
                                   "write a number with a decimal point, such as 1.50")};
 }
 
+// Also refuses a club's amount that is not in whole hundredths.
 Result<Amount> typed_cents(const std::string& text, const std::optional<Currency>& currency) {
     auto amount = typed_amount(text, currency);
     if (!amount || !is_fractional(*amount, currency)) return amount;

@@ -106,6 +106,7 @@ void print_requests(const std::vector<ListedRequest>& requests,
                     const std::optional<Currency>& currency, bool is_json) {
     std::string text;
     for (const ListedRequest& each : requests) {
+        // A standing request is shown as open until it is withdrawn, however often it was paid.
         std::string state{to_text(each.kind == light::Link::Kind::standing &&
                                           each.state != RequestState::withdrawn
                                       ? RequestState::open
@@ -127,6 +128,7 @@ void print_requests(const std::vector<ListedRequest>& requests,
 Result<void> list_requests(const WalletLocation& location) {
     const auto wallet = open_backend(location, WalletUse::read);
     if (!wallet) return unexpected{wallet.error()};
+    // `club` is a Result. Without a currency it holds a null pointer, which is no error.
     const auto club = (*wallet)->currency()
                           ? ClubDriver::open(**wallet, location, ClubDriver::Use::glance)
                           : nullptr;
@@ -164,6 +166,7 @@ Result<void> make_request(ReceivingFlags flags) {
         if (!amount) return unexpected{amount.error()};
         flags.amount = to_text(*amount);
     }
+    // An error in the table is reported first, even if the wallet could not be opened.
     const auto members = read_dues(flags, wallet ? (*wallet)->currency() : std::nullopt);
     if (!members) return unexpected{members.error()};
     if (!wallet) return unexpected{wallet.error()};
@@ -197,6 +200,8 @@ Result<std::string> new_address(const WalletLocation& location, const keys::Wall
     const std::string& prefix = network.address_prefix;
     if (network.currency && !file.keys.front().keys.empty())
         return address_of(public_key_hash(file.keys.front().keys.front()), prefix);
+    // A node that has the wallet open writes a note into its lock file, unless it is an older one
+    // or may not write there. A command writes none.
     if (node::has_light_file(location.wallet) &&
         system::FileLock::note_of_user(location.wallet).value_or("").empty()) {
         const auto wallet = server_backend(location, WalletUse::write);

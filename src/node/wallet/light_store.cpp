@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Loads and saves a light wallet, which is spread over the wallet's file, its database (shared with
+// a node), and its light file.
 #include "node/wallet/light_store.hpp"
 
 #include <fmt/format.h>
@@ -179,6 +181,8 @@ Result<void> LightStore::store(const ChangeSet& changes) {
 // come first, because the light file counts how many of them a server was asked for.
 Result<void> LightStore::save() {
     keys::Keyring keyring = file_.keyring();
+    // Merge the wallet's keys into a copy of the file's, to see whether they add anything. `merge`
+    // returns false only if the two have different keys at one position.
     const bool have_keys_changed =
         !keyring.merge(wallet_->keyring().keys(), wallet_->keyring().gap_limit()) ||
         keyring.keys() != file_.keys || keyring.gap_limit() != file_.gap_limit;

@@ -12,10 +12,11 @@ namespace bezant::node {
 
 namespace {
 
+/// WalletState lists its values from best to worst.
 WalletState worse_of(WalletState one, WalletState other) { return std::max(one, other); }
 
 bool spends_coins_of(const PaymentFacts& payment, const keys::Keyring& keyring) {
-    return concerns({}, payment.spent, keyring);
+    return concerns({}, payment.spent, keyring);  // an empty transaction: only `spent` counts
 }
 
 }  // namespace
@@ -44,6 +45,7 @@ WalletState NodeWallet::state() const {
     if (node.stop == SigningStop::conflict ||
         (signing != nullptr && (is_sole_signer_suspended() || is_starting_with_peers())))
         return worse_of(scanner_->state(), WalletState::catching_up);
+    // `only_waits` means that signing has stopped, but the node's blocks are not in doubt.
     const bool is_unsure = (node.needs_operator && !node.only_waits()) ||
                            (node.state == NodeState::alone && options_.expects_peers());
     return worse_of(scanner_->state(), is_unsure ? WalletState::unsure : WalletState::up_to_date);
@@ -76,7 +78,8 @@ bool NodeWallet::has_held_payment() const {
            !driver_.participant().signed_chain()->awaits_signers(system::time_of_day());
 }
 
-/// Whether the wallet knows which of its addresses were paid.
+/// Whether the wallet knows which of its addresses were paid. An `unsure` one does if it was up to
+/// date earlier, and the node has not fallen behind since.
 bool NodeWallet::knows_its_addresses() const {
     const WalletState present = state();
     return present == WalletState::up_to_date ||
@@ -196,6 +199,7 @@ std::uint64_t NodeWallet::missed_fee_rate() const {
     for (const auto& [id, obstacle] : stuck_)
         if (obstacle.kind == Obstacle::Kind::fee_too_low && is_reasonable(obstacle.fee_rate))
             missed = std::max(missed, obstacle.fee_rate);
+    // `tended_floors_` has each peer's minimum fee per kilobyte, as of the last `tend_pool`.
     const bool peer_demands_it = std::ranges::count(tended_floors_, missed, fee_rate_to_reach) > 0;
     return peer_demands_it ? missed : 0;
 }
@@ -220,7 +224,7 @@ std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment
     if (meaning.kind != PaymentKind::ours) return std::nullopt;
     const Amount smallest =
         std::ranges::min(payment.transaction.outputs, {}, &Output::amount).amount;
-    std::vector<Amount> floors = driver_.participant().fee_floors_of_peers();
+    std::vector<Amount> floors = driver_.participant().fee_floors_of_peers();  // lowest first
     if (floors.empty()) floors.emplace_back();
     for (Amount& floor : floors) floor = std::max(floor, own.fee_per_kilobyte_min);
     for (const Amount floor : floors) {

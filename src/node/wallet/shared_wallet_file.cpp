@@ -1,4 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+// Reads and changes a wallet's file of keys, which a running node and `bezant wallet` may use at
+// the same time, and finds the wallet's database. `file.keys` has two branches of keys:
+// `front()` is for receiving, and the other is for change.
 #include "node/wallet/shared_wallet_file.hpp"
 
 #include <fmt/format.h>

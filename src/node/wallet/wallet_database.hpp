@@ -19,10 +19,11 @@ namespace bezant::node {
 
 inline constexpr std::int64_t wallet_database_version = 1;
 
-/// How far a wallet has read the chain.
+/// How far a wallet has read the chain. While the node's tip has less work than `work`, the node
+/// may lack blocks that the wallet has seen, so the wallet is not up to date.
 struct WalletProgress {
     BlockHash tip;  ///< the last block that was read; zero if none was
-    Height reach;   ///< the height at which `work` was reached; early releases stored no work
+    Height reach;   ///< the height of `work`; it gives a lower bound if no work was stored
     /// The number of keys of each branch whose coins up to `tip` are all known.
     std::array<std::size_t, keys::key_branches.size()> watched{};
     std::uint32_t gap_limit = 0;  ///< the one with which the blocks were read

@@ -78,7 +78,8 @@ void WalletScanner::rescan() {
 }
 
 /// Audits the books: the sum of the hashes of their coins must equal that of the wallet's coins in
-/// the ledger. Different sets pass with a chance of 2^-64. The first mismatch starts a rescan.
+/// the ledger. Different sets pass with a chance of 2^-64. The first mismatch starts a rescan
+/// (`mending`), after which a second audit gives `mended` or `failed`.
 void WalletScanner::compare_with_ledger() {
     std::size_t difference = 0;
     const auto hash_of = [](const OutPoint& coin) {
@@ -136,7 +137,7 @@ void WalletScanner::read_blocks(Time now) {
         } else {
             step_forward(Height{}, now);
             content_.progress.reported_tip = {};
-            content_.progress.genesis = content_.progress.tip;
+            content_.progress.genesis = content_.progress.tip;  // the block that was just read
             content_.progress.gap_limit = keyring_.gap_limit();
             for (const TransactionIndex payment : driver_.participant().mempool().payments())
                 take_waiting(payment, now);
@@ -148,7 +149,7 @@ void WalletScanner::read_blocks(Time now) {
 
 /// Steps from a stale block to its parent. Transactions that known payments depend on are now
 /// unconfirmed, so it records them, going backwards to meet children first. It also records the
-/// wallet's own transactions, which an import from an early release may lack.
+/// transactions that pay the wallet, which an import from an early release may lack.
 void WalletScanner::step_back(BlockIndex block, Time now) {
     const BlockNode& stale = driver_.archive().blocks()[block];
     const Block body = driver_.ledger().block(stale.hash).value_or(Block{});
@@ -220,7 +221,8 @@ void WalletScanner::take(PaymentFacts facts, Time now, bool is_submitted) {
     const PaymentFacts* const known = graph().find(facts.id);
     // Seeing a payment again restarts its time to expiry only if it has already expired.
     if (known != nullptr && !has_expired(*known, now)) facts.offered_at = known->offered_at;
-    // If another device has spent our coins, it may have used an idempotency key unknown here.
+    // `found` lists the payments of our coins that were not made here, as by another device. They
+    // may have used idempotency keys that this wallet does not know.
     if (known == nullptr && !is_submitted && spends_own_coins(facts.spent, keyring_))
         content_.found.insert(facts.id);
     learn(std::move(facts));
@@ -229,6 +231,7 @@ void WalletScanner::take(PaymentFacts facts, Time now, bool is_submitted) {
 void WalletScanner::learn(PaymentFacts facts) {
     const PaymentFacts* const known = graph().find(facts.id);
     const PaymentFacts* const changed = content_.graph.add(std::move(facts));
+    // `changed` is null if no fact was new. Then the graph had the payment, so `known` is not null.
     if (changed != nullptr) unsaved_.insert(changed);
     // The books recheck an abandoned payment even without new facts, as it may be back in the pool.
     if (changed != nullptr || known->is_abandoned)

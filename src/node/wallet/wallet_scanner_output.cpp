@@ -32,7 +32,8 @@ void count_lost_rewards(std::vector<WalletNotice>& notices) {
 
 }  // namespace
 
-/// Returns what the owner was last told of a payment, and removes that from the cache.
+/// Returns what the owner was last told of a payment, and removes that from the cache `reported_`.
+/// The caller caches the new state if the payment is unconfirmed.
 std::optional<Reported> WalletScanner::last_report(const PaymentFacts* payment) {
     if (const auto cached = reported_.extract(payment)) return cached.mapped();
     const auto unsaved = unsaved_reports_.find(payment->id);
@@ -51,7 +52,8 @@ void WalletScanner::report_changes() {
         const Reported state{item->status, item->block ? item->block->block : BlockHash{}};
         const std::optional<Reported> before = last_report(payment);
         if (!item->block) reported_.emplace(payment, state);
-        // After a restart, the payments confirmed above `reported_tip` are checked for news again.
+        // A restart checks the payments confirmed above `reported_tip` for news again. A confirmed
+        // or changed payment moves that mark to the tip, so the next start has less to check.
         if (item->block || before != state) content_.progress.reported_tip = content_.progress.tip;
         if (before == state) continue;
         notices.push_back({WalletNotice::Kind::changed, *std::move(item),
@@ -81,6 +83,7 @@ Result<void> WalletScanner::add(const ChangeSet& changes) {
     for (const PaymentFacts& facts : changes.payments) {
         const PaymentFacts* const known = graph().find(facts.id);
         if (known != nullptr && *known == facts) continue;
+        // `overrule` adds facts, and replaces the owner's earlier decisions, such as to abandon.
         const PaymentFacts* const changed = content_.graph.overrule(facts);
         unsaved_.insert(changed);
         books_.note(changed, known == nullptr);

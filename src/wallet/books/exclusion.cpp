@@ -50,8 +50,8 @@ std::optional<keys::SpentCoin> largest_usable(const std::vector<OutPoint>& coins
 std::uint32_t blocks_since_missing(const OutPoint& coin, const PaymentFacts& failed,
                                    const WalletBooks& books) {
     // If no block spends the coin, its creator has left the chain: count from the failed payment.
-    // Signed blocks measure no time, so there the count is 0, unless the creator is a coinbase
-    // whose height another block has taken.
+    // On a signed network a count of 1 would be final, although the creator may be confirmed again.
+    // So there the count is 0, unless the creator is a coinbase whose height another block has.
     Height since = books.are_blocks_final() ? books.next_height() : failed.seen_height;
     const PaymentFacts* const creator = books.graph().find(coin.transaction);
     if (books.are_blocks_final() && is_known_failure(creator, books) &&
@@ -73,6 +73,7 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
     // No coin is needed if the chain has long ruled the payment out. Low-work blocks count less.
     if (books.weighed(depth) >= final_confirmations) return {{}, depth};
     // Search breadth first: the needed coins, the outputs of the rivals that spend them, and so on.
+    // A repeat that spends a rival's output needs that rival, which excludes the failed payment.
     std::set<const PaymentFacts*> followed;
     while (!coins.empty()) {
         std::vector<OutPoint> descendants;

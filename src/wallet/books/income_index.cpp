@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Lists the confirmed payments to each of a wallet's addresses, sorted by height and position.
 #include "wallet/books/income_index.hpp"
 
 #include <algorithm>
@@ -12,6 +13,7 @@ void IncomeIndex::add(const PaymentFacts& payment, const Sighting& block, const 
                       Amount amount) {
     const auto place = [](const auto& each) { return std::pair{each.height, each.position}; };
     std::vector<Income>& incomes = by_key_[address.key()];
+    // The payment's Income belongs just before `next`. An earlier output may have put it there.
     auto next = std::ranges::upper_bound(incomes, place(block), {}, place);
     if (next == incomes.begin() || std::prev(next)->payment != &payment)
         next = incomes.insert(next, {&payment, block.height, block.position, {}, amount}) + 1;
@@ -26,6 +28,7 @@ void IncomeIndex::remove(const PaymentFacts& payment) {
         const auto found = by_key_.find(address_paid_by(payment.transaction, i).key());
         if (found == by_key_.end() || !done.insert(found->first).second) continue;
         std::vector<Income>& incomes = found->second;
+        // Search from the end, because a reorganisation removes the newest payments.
         const auto income = std::find_if(incomes.rbegin(), incomes.rend(), [&](const Income& each) {
             return each.payment == &payment;
         });

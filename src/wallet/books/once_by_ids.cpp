@@ -3,6 +3,7 @@
 // order id once per payer, who is the key of the first input. So payments have this layout:
 //   inputs:  a coin of the lasting key, then any others
 //   outputs: for each payee the amount and then its references; last, change to the lasting key
+// A payee's first reference has the order's own id. A second has that of a one-time request.
 // `payment_of` finds an order's earlier payment by its ids, and `lay_out` builds a new one.
 #include <algorithm>
 
@@ -86,7 +87,9 @@ public:
         return payee.has_topic();
     }
 
-    // Whether the order's own key or id tells it from a failed payment of the same payee and sum.
+    // An order with a caller's idempotency key or its own id is no repeat of a failed payment just
+    // because payee and amount are equal. The exception is an order for a one-time request that
+    // may be paid in parts: `requested` is the amount of that request, and otherwise 0.
     [[nodiscard]] bool is_distinct(const SendOrder& order) const override {
         return order.requested == Amount{} && (order.has_named_key() || order.purpose_at(0).id);
     }

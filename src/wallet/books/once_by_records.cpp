@@ -71,7 +71,8 @@ public:
         return attempts;
     }
 
-    // Only topics and order ids make these five hooks vary, and this network has neither.
+    // These five hooks matter only with topics and order ids. Here an address serves one request,
+    // no id sets an order apart or excludes a failed payment, and any key may own the first input.
     [[nodiscard]] bool serves_one_request(const Address& /*payee*/) const override { return true; }
     [[nodiscard]] bool is_distinct(const SendOrder& /*order*/) const override { return false; }
     [[nodiscard]] bool is_excluded(const PaymentFacts& /*failed*/,

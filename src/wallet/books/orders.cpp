@@ -44,8 +44,10 @@ Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
     std::vector<keys::SpentCoin> coins;
     for (const PaymentFacts* failed : books.failed()) {
         const bool is_attempt = of_key.contains(failed->id);
+        // If an order id already excludes the failed payment, no coin has to.
         if (rule.is_excluded(*failed, is_attempt)) continue;
         if (!is_attempt && !pays_any(*failed, payees)) continue;
+        // A *distinct* order has its own key or id, so equal payee and amount make it no repeat.
         const bool is_repeated =
             is_attempt || (repeats(order, *failed) && !rule.is_distinct(order));
         if (!is_repeated && !of_any_amount) continue;
@@ -70,6 +72,7 @@ keys::CoinChoice avoid_rewards(keys::CoinChoice plan, const SendOrder& order, Wa
                                Random& random) {
     const auto is_reward = [&](const keys::SpentCoin& each) {
         const Transaction& creator = books.graph().find(each.coin.transaction)->transaction;
+        // A coinbase's `lock_height` is its block's height, and genesis cannot be undone.
         return creator.is_coinbase() && creator.lock_height > Height{0};
     };
     if (std::ranges::none_of(plan.coins, is_reward)) return plan;
@@ -143,6 +146,7 @@ PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books, cons
         if (!required) return unexpected{required.error()};
         Random draws = random;
         std::vector<keys::SpentCoin> coins = *required;
+        // With a currency, the rule may require more coins, such as an earlier instalment's change.
         rule.add_coins(order, coins);
         auto plan = planner.choose(order, draws, coins);
         if (plan && !coins.empty() && !planner.fits_pool(*plan))

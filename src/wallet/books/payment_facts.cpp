@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Stores what a wallet has learned of each transaction, indexed by id, claim and place in a block.
 // An *excerpt* is a transaction of which only some outputs are kept. A *reference* is an output of
 // amount 0 with an order id. A *claim* is a spent coin or a used id; a chain has each only once.
 #include "wallet/books/payment_facts.hpp"
@@ -16,6 +17,7 @@ void merge_into(PaymentFacts& known, const PaymentFacts& more) {
     if (known.transaction != more.transaction &&
         full_transaction_id(more.transaction) < full_transaction_id(known.transaction))
         known.transaction = more.transaction;  // one id, other signatures: the lower full id wins
+    // An unknown amount is 0, so the maximum keeps the known one.
     for (std::size_t i = 0; i < known.spent.size(); ++i)
         known.spent[i].amount = std::max(known.spent[i].amount, more.spent[i].amount);
     // A loop, because newer versions of Boost find the insertion of a range ambiguous here.
@@ -97,6 +99,8 @@ const PaymentFacts* PaymentGraph::add(PaymentFacts facts) {
     return &known;
 }
 
+// A merge cannot clear `is_abandoned` or raise `seen_height`, so the user's decision is copied.
+// Abandoning may raise that height, from which exclusion.cpp counts how long a coin is missing.
 void copy_decision(const PaymentFacts& from, PaymentFacts& to) {
     to.is_abandoned = from.is_abandoned;
     to.offered_at = from.offered_at;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Chooses the coins for a payment, a fee bump or a merge, and words the reasons for a refusal.
 #include "wallet/books/payment_plan.hpp"
 
 #include <algorithm>
@@ -338,6 +339,7 @@ std::uint64_t PaymentPlanner::missing_fee(const TransactionId& payment, std::uin
     return rate * all.bytes - std::min(rate * all.bytes, all.fees.value);
 }
 
+/// Returns the wallet's largest coin that a child may spend, in `payment` or its descendants.
 Result<keys::SpentCoin, SendError> PaymentPlanner::coin_to_bump(
     const TransactionId& payment, const keys::Keyring& keyring) const {
     Result<keys::SpentCoin, SendError> best = unexpected{SendError::no_coin_to_bump};
@@ -361,6 +363,8 @@ bool PaymentPlanner::has_room_for_a_coin(const keys::CoinChoice& choice) const {
            pool_.parameters().transaction_bytes_max;
 }
 
+// Child pays for parent: plans a payment to the wallet itself, whose fee also covers what its
+// ancestors lack. If its first coin is too small for that, it adds confirmed coins.
 PaymentPlanner::Plan PaymentPlanner::bump(const TransactionId& payment, const FeeOrder& fee,
                                           const keys::Keyring& keyring) {
     if (pool_.parameters().currency) return unexpected{SendError::no_fees};

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// Finds the refunds of a sale, which a seller can give back in parts. Each part has an order id
+// that follows from the sale and a running number, so the books show which parts were paid.
 #include "wallet/books/refunds.hpp"
 
 #include <algorithm>
@@ -15,6 +17,7 @@ PublicKeyHash payer_of(const PaymentFacts& payment) {
 
 }  // namespace
 
+// Returns what the wallet has paid under an order id. An output's ids follow it (`ids_after`).
 std::optional<Amount> paid_under(const WalletBooks& books, const OrderId& id, bool only_final) {
     const PaymentFacts* const payment = books.payment_with(id);
     if (payment == nullptr || (only_final && payment_state(books, *payment) != PaymentState::final))
@@ -25,8 +28,9 @@ std::optional<Amount> paid_under(const WalletBooks& books, const OrderId& id, bo
     return Amount{};
 }
 
-// For the seller: returns the next refund of an output. The sale's topic and order id are in the
-// output after it, a *reference* of amount 0. Without one, the sale cannot be refunded.
+// For the seller: returns the payee and order id of the first part not yet refunded, and the sum
+// refunded so far. The sale's topic and order id are in the output after it, a *reference* of
+// amount 0. Without one, the sale cannot be refunded.
 std::optional<Refund> refund_for(const PaymentFacts& payment, std::size_t output,
                                  const WalletBooks& books, bool only_final) {
     const Transaction& sale = payment.transaction;

@@ -35,8 +35,9 @@ struct RequestReport {
     PaymentRequest request;
     std::string note;
     RequestState state{};
-    Amount received{};  ///< confirmed by a usual block's work; for a single request, less refunds
-    Amount waiting{};   ///< not confirmed that far, including payments whose block was undone
+    // A block with unusually little work counts as less than one confirmation (usual_work.hpp).
+    Amount received{};  ///< with a full confirmation; for a single request, less refunds
+    Amount waiting{};   ///< without one, including payments whose block was undone
     std::vector<TransactionId> payments{};  ///< of both sums, newest first
     PaymentTopic topic{};
     std::string run{};
@@ -56,6 +57,7 @@ struct RequestReport {
 /// which address. It changes nothing, and is valid until its books or records change.
 class UserWallet {
 public:
+    /// Chooses the network's OnceRule: order ids if it has a currency, and otherwise the records.
     UserWallet(WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records,
                SourceFacts source)
         : books_(books),
@@ -174,14 +176,15 @@ private:
     const SourceFacts& source_;
 };
 
-/// A wallet skips up to so many addresses that another device may have handed out. A light wallet
-/// must watch them for ever, so it is a quarter of the default gap limit, and half of any other.
+/// Returns how many addresses a new request skips at most, in case another device has handed them
+/// out. A light wallet must watch them for ever, so the large default gap limit is divided by 4.
 [[nodiscard]] constexpr std::uint32_t addresses_to_skip(std::uint32_t gap_limit) {
     return gap_limit / (gap_limit == keys::gap_limit_default ? 4 : 2);
 }
 
-/// Marks the first address as handed out, so that a restored wallet skips its forgotten requests
-/// even if none was paid.
+/// Marks the first address of a restored wallet as handed out. The wallet has no record of that
+/// address, so its next request skips ahead (`addresses_to_skip`), even if no address was paid.
+/// That avoids the addresses of earlier requests, unless they lie beyond the skipped ones.
 [[nodiscard]] inline ChangeSet changes_of_restoring() {
     return {.issued = keys::KeyPath{keys::KeyBranch::receiving, 0}};
 }

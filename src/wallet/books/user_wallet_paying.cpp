@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Decides whether and how an order is paid. `pay` first looks for an earlier payment of the order
 // (`made_before`). If there is none, it checks the order, chooses coins (`quote`), and signs.
-// An order that pays a one-time request has the request's full amount in `requested`, else 0.
+// An order's `requested` is the amount of a one-time request that may be paid in parts, else 0.
 #include <algorithm>
 
 #include "core/crypto/hash.hpp"
@@ -23,7 +23,8 @@ std::vector<WalletBooks::Payment> payments_to_offer(const WalletBooks& books, Ti
     return books.with_ancestors(std::move(payments));
 }
 
-/// Whether the order pays a payee's one-time request, and all payments to its address count for it.
+/// Whether the order pays a one-time request, and all payments to its address count for it. With a
+/// currency, that holds only for an address with a topic.
 bool UserWallet::counts_earlier_payments(const SendOrder& order) const {
     return order.requested > Amount{} && once_->serves_one_request(order.payee_at(0));
 }
@@ -86,6 +87,7 @@ UserWallet::PaidTo UserWallet::paid_to(const Address& payee, std::optional<Amoun
         spenders.merge(needed);
         return true;
     };
+    // The wallet may be its own payee. Change to the lasting key does not count then.
     const auto outputs_to_payee = [&](const PaymentFacts* payment) {
         std::vector<std::size_t> places;
         for (std::size_t i = 0; i < payment->transaction.outputs.size(); ++i) {
@@ -106,6 +108,7 @@ UserWallet::PaidTo UserWallet::paid_to(const Address& payee, std::optional<Amoun
         if (has_failed(books_.status_of(payment)) || !try_reserve_claims(payment)) continue;
         for (const std::size_t at : outputs_to_payee(payment)) {
             const Amount amount = payment->transaction.outputs[at].amount;
+            // A refund pays this wallet, with a topic that is derived from the output's order id.
             const std::vector<OrderId> ids = ids_after(payment->transaction, at);
             Amount refunded;
             if (!ids.empty())
@@ -200,6 +203,7 @@ PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     auto plan = plan_order(numbered, books_, *once_, *attempts, random_for(order));
     if (plan && still_owed && plan->paid > *still_owed) return unexpected{SendError::above_request};
     const auto is_dust = [&](const Output& output) {
+        // If the fee comes out of the amount, only the plan knows what the payees get.
         return (order.meaning == keys::AmountMeaning::paid ? output.amount : plan->paid) <
                source_.dust_limit;
     };
@@ -247,8 +251,8 @@ Result<ChangeSet> UserWallet::abandon(const TransactionId& payment) const {
             "speed it up with 'bezant wallet bump' or bumppayment"));
     }
     // A repeat must conflict with this payment, unless one of its coins has been missing for many
-    // blocks, counted from `seen_height` (exclusion.hpp). The wallet does not know since when a
-    // coin is missing, so the count starts now.
+    // blocks (exclusion.hpp). On a mined network, if no block spends that coin, those blocks count
+    // from `seen_height`. The coin may have vanished just now, so the loop raises that height.
     const bool lacks_coin =
         status == PaymentStatus::waiting &&
         !std::ranges::all_of(facts->transaction.inputs,

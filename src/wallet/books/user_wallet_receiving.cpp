@@ -98,8 +98,9 @@ PublicKeyHash UserWallet::address_at(std::uint32_t index) const {
     return public_key_hash(keyring_.public_key({keys::KeyBranch::receiving, index}));
 }
 
-/// Returns how many unpaid addresses in a row may be handed out. A wallet with the old, small gap
-/// limit may use today's default for requests, because a restore searches that far.
+/// Returns how many unpaid addresses in a row may be handed out: the keyring's gap limit. The use
+/// `one_payer` needs an address that nobody else has got, as a request does. For that use, today's
+/// default replaces the old, small limit, because a restore searches that far.
 std::uint32_t UserWallet::gap_for(AddressUse use) const {
     const bool uses_default = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
     return uses_default ? keys::gap_limit_default : keyring_.gap_limit();
@@ -123,7 +124,8 @@ std::uint32_t UserWallet::next_index(AddressUse use) const {
         !records_.label({LabelKind::address, previous.bytes}).empty())
         return index;
     // This device has no record of the previous address. Another device, or this one before a
-    // restore, may have handed out that and the next ones. So skip ahead, up to half of the gap.
+    // restore, may have handed out that and the next ones. So move `skip` keys ahead, but at most
+    // to the middle of the allowed gap, which starts after the last paid key (`known.used`).
     const std::uint32_t skip = addresses_to_skip(keyring_.gap_limit());
     return unpaid_from(std::max(index, std::min(index + skip, known.used + gap_for(use) / 2)));
 }
@@ -131,6 +133,7 @@ std::uint32_t UserWallet::next_index(AddressUse use) const {
 Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse use) const {
     constexpr auto branch = keys::KeyBranch::receiving;
     const std::uint32_t index = next_index(use);
+    // A restore must find the address, so the gap starts after the last paid key that it finds.
     if (index >= once_->restorable_keys(branch) + gap_for(use))
         return unexpected{keys::KeyringError::gap_limit};
     if (index >= keyring_.keys().front().keys.size())
@@ -162,15 +165,16 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
         return unexpected{
             input_error(phrase(to_text(SendError::dust)),
                         phrase("ask for at least {amount} BZT", {{"amount", source_.dust_limit}}))};
-    // Reuse an equal standing request or, if allowed, the newest single one while it is unpaid.
+    // Reuse an equal standing request or, if allowed, an equal single one that is unpaid.
     const bool has_chosen_key = !terms.key.empty() && !terms.key.starts_with(random_key_prefix);
     if (terms.is_standing || (terms.may_repeat_last && !has_chosen_key)) {
+        // `requests(n)` lists all standing requests and the n newest single ones, newest first.
         for (RequestReport& each : requests(terms.is_standing ? 0 : 1)) {
             const bool is_equal = each.request.is_standing == terms.is_standing &&
                                   each.request.amount == terms.amount && each.note == terms.note;
             const bool is_unpaid = each.payments.empty() && each.state == RequestState::open;
             if (is_equal && (terms.is_standing || is_unpaid)) return reused(std::move(each));
-            if (!terms.is_standing) break;
+            if (!terms.is_standing) break;  // a single request may repeat only the newest entry
         }
     }
     if (currency()) return request_by_topic(terms);

@@ -62,6 +62,7 @@ WalletBooks::WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring
 }
 
 void WalletBooks::note(Payment payment, bool is_new) {
+    // Even a confirmed new payment starts as unconfirmed, so that `file` adds it to the sums.
     if (is_new) unconfirmed_.insert(payment);
     file(payment);
     // A new unconfirmed payment may get its verdict alone. Otherwise `update` recomputes them all.
@@ -118,6 +119,7 @@ void WalletBooks::start_over() {
     for (const auto& [height, position, payment] : graph_.seen({}, Height{UINT32_MAX})) {
         const Sighting* const block = on_chain(payment);
         if (block == nullptr) unconfirmed_.insert(payment);
+        // The loop visits stale sightings, too. Count a payment only at its place on the chain.
         if (block == nullptr || block->height != height || block->position != position) continue;
         count(payment, true);
         const std::vector<Output>& outputs = payment->transaction.outputs;
@@ -164,6 +166,7 @@ void WalletBooks::move_to(BlockIndex tip) {
 /// Updates the sums and coins of a payment that is new, or may have entered or left the chain.
 void WalletBooks::file(Payment payment) {
     changed_.insert(payment);
+    // The books have counted a payment as confirmed if neither of these two containers has it.
     const bool was_confirmed = unconfirmed_.erase(payment) + lost_rewards_.erase(payment) == 0;
     const Sighting* const block = on_chain(payment);
     const bool is_confirmed = block != nullptr;
@@ -211,6 +214,7 @@ bool WalletBooks::is_change(Payment payment, std::size_t output) const {
     const Transaction& transaction = payment->transaction;
     const Output& paid = transaction.outputs[output];
     if (!is_ours(paid, keyring_) || !own_payments_.contains(payment)) return false;
+    // With a currency, an order id follows each payee's output, so one without an id is change.
     return ledger_.parameters().currency
                ? ids_after(transaction, output).empty()
                : keyring_.path_of(paid.owner)->branch == keys::KeyBranch::change;

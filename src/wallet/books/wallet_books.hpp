@@ -177,6 +177,7 @@ public:
     /// or null. Of rivals, a confirmed one comes first, and then one in a mempool.
     [[nodiscard]] Payment payment_with(const OrderId& id) const;
     /// Returns all payments that spend a coin of the wallet, whatever their status, in no order.
+    /// Nobody else can add to them.
     [[nodiscard]] const std::set<Payment>& own_payments() const { return own_payments_; }
     /// Returns the own payments that may fund vouchers, judging by their topic or amounts.
     [[nodiscard]] const std::set<Payment>& voucher_payments() const { return voucher_payments_; }

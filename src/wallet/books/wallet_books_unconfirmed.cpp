@@ -51,6 +51,7 @@ WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
     if (is_behind_ && !payment->sightings.empty() &&
         payment->sightings.rbegin()->height >= next_height())
         return {};
+    // A coinbase is valid only in its own block, whose height is its `lock_height`.
     if (payment->transaction.is_coinbase())
         return {.status = PaymentStatus::lost,
                 .lost_at = payment->transaction.lock_height,
@@ -68,6 +69,8 @@ WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
         if (verdict.rivals.empty()) note_missing_coin(verdict, input.previous);
     std::ranges::sort(verdict.rivals);
     verdict.rivals.erase(std::ranges::unique(verdict.rivals).begin(), verdict.rivals.end());
+    // `is_impossible` keeps a loss visible when `abandoned` replaces that status. An abandoned
+    // payment keeps its other status while a mempool holds it.
     verdict.is_impossible = verdict.status == PaymentStatus::lost;
     if (payment->is_abandoned && !is_held(payment)) verdict.status = PaymentStatus::abandoned;
     return verdict;
@@ -82,6 +85,7 @@ void WalletBooks::note_missing_coin(Verdict& verdict, const OutPoint& coin) cons
     const bool has_parent_failed = parent_verdict != nullptr && !is_waiting(parent);
     if (!has_parent_failed || (!is_behind_ && ledger_.has_coin(coin))) return;
     verdict.status = PaymentStatus::lost;
+    // The payment inherits its parent's rivals. A lost coinbase has none, and is listed itself.
     verdict.rivals =
         parent->transaction.is_coinbase() ? std::vector{parent->id} : parent_verdict->rivals;
     verdict.lost_at = parent_verdict->lost_at;

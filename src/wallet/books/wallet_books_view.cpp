@@ -71,6 +71,7 @@ std::span<const Income> WalletBooks::incomes_of(const Address& address) const {
 }
 
 // Blocks with unusually little work are cheap to undo, so each *weighs* less than one confirmation.
+// On a signed network `blocks_for` is 0 or 1, and one block weighs more than anybody waits for.
 std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {
     if (are_blocks_final()) return blocks_for(confirmations) * signed_confirmations;
     return weighed_confirmations(confirmations, ledger_.work_of_newest(confirmations),
@@ -177,6 +178,7 @@ std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
         item.is_final = are_blocks_final();
     } else {
         item.rivals = verdict_of(payment)->rivals;
+        // A stuck payment waits, but no mempool holds it. An undone one was also in a block once.
         item.is_stuck = is_waiting(payment) && !is_held(payment) && !is_behind_;
         item.is_undone = item.is_stuck && !payment->sightings.empty();
         item.is_impossible = verdict_of(payment)->is_impossible;
@@ -241,8 +243,8 @@ std::vector<WalletBooks::Payment> WalletBooks::history() const {
 }
 
 // Returns, newest first, what is new to a caller who knows the chain up to the height `known`: the
-// payments confirmed above it, and the unconfirmed ones that were not lost by then. The coinbase
-// of a stale block above the tip is included up to the height `known + ahead`.
+// payments confirmed above it, and the unconfirmed ones that were not lost by then. A stale block
+// may be higher than the tip. Its lost reward is then included only up to height `known + ahead`.
 std::vector<WalletBooks::Payment> WalletBooks::since(Height known, std::uint32_t ahead) const {
     const Height first = next(known);
     const Height end{first.value + std::min(ahead, UINT32_MAX - first.value)};

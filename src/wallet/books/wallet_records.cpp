@@ -118,14 +118,14 @@ WalletRecords WalletRecords::changes_for(const PublicKeyHash& key,
     WalletRecords changes;
     std::string& name = changes.labels[address];  // an empty text erases the name
     if (entry.mark == none) name = entry.name;
-    if (entry.mark == redeems) name = label(address);
+    if (entry.mark == redeems) name = label(address);  // keeps the present name
     const bool keeps_redeems = entry.mark == none && mark_of(key) == redeems;
     const AddressMark mark = keeps_redeems ? redeems : entry.mark;
     // If the name looks like an old mark, a stored `none` tells the migration to leave it alone.
     if (mark != none || legacy_mark_in(name) != none) {
         changes.labels[subject_of_mark(key)] = to_text(mark);
     } else if (labels.contains(subject_of_mark(key))) {
-        changes.labels[subject_of_mark(key)] = "";
+        changes.labels[subject_of_mark(key)] = "";  // erases the stored mark
     }
     return changes;
 }
@@ -142,11 +142,13 @@ void WalletRecords::migrate_released_labels() {
             changes.set_fact(FactKind::voucher_name, subject.second,
                              text.substr(legacy_voucher_prefix.size()));
         }
+        // An old mark's label becomes a mark, unless the user wrote that text. A request's label is
+        // the user's note. For any other such name, `changes_for` has stored `none` or `redeems`.
         const PublicKeyHash key{subject.second};
         const AddressMark mark = legacy_mark_in(text);
         if (subject.first != LabelKind::address || mark == none || requests.contains(key)) continue;
         const auto stored = address_mark_from_text(label(subject_of_mark(key)));
-        const bool is_users_label = stored == none || stored == redeems;  // see `changes_for`
+        const bool is_users_label = stored == none || stored == redeems;
         if (!is_users_label) changes.add(changes_for(key, {.mark = mark}));
     }
     add(changes);

@@ -32,6 +32,7 @@ double read_work(Decoder& in) {
 
 }  // namespace
 
+// `start` is a trusted checkpoint: only later headers are checked. Without one, `start_` is 0.
 HeaderChain::HeaderChain(const Parameters& parameters, const std::optional<Checkpoint>& start)
     : checkpoints_{Checkpoint::of_genesis(parameters)},
       tip_(start.value_or(checkpoints_.front())),
@@ -155,6 +156,7 @@ HeaderChain HeaderChain::cut_at(Height height) const {
     cut.tip_ = cut.checkpoints_.back();
     const Height top = cut.tip_.height();
     cut.firm_ = std::min(firm_, top);
+    // Only genesis precedes the trusted checkpoint, so a cut below that restarts from genesis.
     if (top < start_) cut.start_ = Height{0};
     cut.older_.erase(cut.older_.upper_bound(top), cut.older_.end());
     const std::size_t dropped = tip_.height().value - top.value;
@@ -163,6 +165,7 @@ HeaderChain HeaderChain::cut_at(Height height) const {
     } else {
         cut.newest_ = {cut.tip_.hash};
     }
+    // `usual_work_` has a value for each checkpoint, and one more for the tip.
     cut.usual_work_.resize(cut.checkpoints_.size());
     cut.usual_work_.push_back(cut.usual_work());
     for (std::size_t left = std::min(dropped, newest_work_.size()); left > 0; --left)

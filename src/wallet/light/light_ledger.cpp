@@ -44,6 +44,8 @@ void LightLedger::remove_unconfirmed() {
     graph_.truncate(confirmed_count_);
     const auto id_of = [](const PaymentFacts* each) -> const TransactionId& { return each->id; };
     const auto is_known = [&](const TransactionId& id) { return graph_.find(id) != nullptr; };
+    // `note` appends new and changed payments to `unconfirmed_`, perhaps twice. If the graph still
+    // has one of them, a confirmed payment has changed.
     const bool can_keep_graph = books_ && std::ranges::none_of(unconfirmed_, is_known, id_of);
     if (can_keep_graph) {
         std::ranges::sort(unconfirmed_, {}, id_of);
@@ -78,7 +80,8 @@ std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<Transac
     std::multimap<Place, Pending> in_order;
     for (const PaymentFacts* payment : unconfirmed_) {
         // A cheap or stale block may be a liar's, so its payments are checked like a mempool's.
-        // If the amounts of a payment's coins are known, it was signed here or checked by a node.
+        // A spent amount of 0 means unknown. A payment with known amounts needs no check, because
+        // it was signed here or checked by a node.
         const bool needs_check = !payment->sightings.empty() &&
                                  !payment->transaction.is_coinbase() &&
                                  payment->spent.front().amount == Amount{};
@@ -87,6 +90,7 @@ std::vector<LightLedger::Pending> LightLedger::add_stored(const std::set<Transac
         for (const Sighting& seen : payment->sightings)
             if (stored_.chain.has({seen.height, seen.block}))
                 in_order.emplace(Place{seen.height, seen.position}, pending);
+        // The greatest height sorts a payment that a server has accepted after those in blocks.
         if (accepted.contains(payment->id)) in_order.emplace(Place{Height{UINT32_MAX}, 0}, pending);
     }
     CHECK(graph_.add(sightings), "each sighting is of a payment");
@@ -133,6 +137,7 @@ bool LightLedger::fits_held(const Transaction& payment) const {
     const auto is_held_or_confirmed = [&](const PaymentFacts* each) {
         return holds(each->id) || is_confirmed(*each);
     };
+    // A *claim* is a coin that the payment spends, or an order id that it uses up.
     return std::ranges::all_of(claims_of(payment), [&](const OutPoint& claim) {
         const PaymentFacts* parent = graph_.find(claim.transaction);
         return (parent == nullptr || is_held_or_confirmed(parent)) &&
@@ -180,8 +185,8 @@ bool LightLedger::is_confirmed(const PaymentFacts& payment) const {
     });
 }
 
-// Whether a coin is unspent on the chain. The wallet knows that of its own coins. It assumes it of
-// any other coin while a held payment spends that coin.
+// Whether a coin is unspent on the chain. The wallet knows that of its own stored coins. It assumes
+// it of another coin while a held payment spends it, or if it may be an ignored crumb (see below).
 bool LightLedger::has_coin(const OutPoint& coin) const {
     const auto spenders = graph_.spenders(coin);
     if (std::ranges::any_of(spenders,

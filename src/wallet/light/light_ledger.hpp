@@ -19,9 +19,10 @@ struct MempoolReports {
 /// A light wallet's substitute for a node's chain and mempool. It answers the queries of its
 /// WalletBooks from the stored payments, the headers and the servers' mempool reports.
 ///
-/// `holds` is true for a pending payment: one in a server's mempool, or in a block that is too
-/// cheap to confirm it. No block confirms while the chain has too little work, and a late block
-/// with an eased target confirms only once a normal block follows.
+/// `holds` is true for a pending payment: one in a server's mempool, or in a block that a lying
+/// server could have mined cheaply. That applies to all blocks while the chain has less work than
+/// `StoredState::least_work`. Under the difficulty rule `realtime`, a block with a late timestamp
+/// needs less work, so it confirms only once a normal block follows (`HeaderChain::firm_height`).
 ///
 /// The chain may only grow; after a reorganisation, make a new object. Updates are incremental, but
 /// give the same result as a new object, so the servers' earlier reports leave no trace.

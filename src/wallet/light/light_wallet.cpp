@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Passes a light wallet's facts to UserWallet, and applies its decisions to the state in memory.
 #include "wallet/light/light_wallet.hpp"
 
 namespace bezant::light {
@@ -26,6 +27,8 @@ UserWallet LightWallet::at(Time now) const {
              .unverified_payees = source_.ledger().unverified_payees()}};
 }
 
+// Returns the wallet's own payments that `made_` lacks. They may be from another device, or from
+// before a restore. In a browser, `made_` starts empty each time the wallet is opened.
 std::vector<TransactionId> LightWallet::found() const {
     std::vector<TransactionId> ids;
     for (const PaymentFacts* payment : books().own_payments())
@@ -39,6 +42,7 @@ Result<void, keys::KeyringError> LightWallet::unlock(const SecretBytes<64>& seed
     const bool has_lacked = keyring_.lacks_keys();
     if (auto unlocked = keyring_.unlock(seed); !unlocked) return unlocked;
     keyring_.upgrade_gap_limit();
+    // Unlocking may derive keys or raise the gap limit. Servers must then be asked about more keys.
     if (before != std::pair{keyring_.key_count(), keyring_.gap_limit()})
         source_.follow_keys(has_lacked);
     return {};
@@ -49,6 +53,7 @@ void LightWallet::apply(ChangeSet changes) {
         CHECK(check_note(note), "the caller has checked the note");
     const auto keep = [&](const PaymentFacts& facts) {
         PaymentFacts& kept = stored_.payments.try_emplace(facts.id, facts).first->second;
+        // A known payment keeps its facts, and takes only the user's decision, such as abandoning.
         copy_decision(facts, kept);
         source_.change(kept);
     };
@@ -86,6 +91,7 @@ Result<RequestReport> LightWallet::request(const RequestTerms& terms, Time now) 
 }
 
 Result<void> LightWallet::submit(const Transaction& payment, Time now) {
+    // Given an empty transaction, `concerns` tests only whether a spent coin is the wallet's.
     if (!concerns({}, facts_of(payment, {}, {}, {}).spent, keyring_) ||
         !source_.ledger().may_be_valid(payment)) {
         return unexpected{input_error("this is not a signed payment of this wallet's coins",

@@ -9,8 +9,9 @@ namespace bezant::light {
 /// and this class applies the decisions to the state, which the caller (the driver) stores.
 class LightWallet {
 public:
-    /// `made` are the payments made with this copy of the wallet, so `stored` has any idempotency
-    /// key of theirs. Other payments of its coins may be from another device, with unknown keys.
+    /// `made` lists the payments that this copy of the wallet has made. `stored` has their
+    /// idempotency keys, if any. Any other payment that spends the wallet's coins may come from
+    /// another device, so its idempotency key is unknown.
     LightWallet(StoredState stored, keys::Keyring keyring, std::set<TransactionId> made = {});
 
     [[nodiscard]] Synchronizer& source() { return source_; }

@@ -9,6 +9,8 @@
 // How the values of a wallet appear in messages, to RPC clients and to the page.
 namespace bezant {
 
+// A message spells an enum by its `to_text`. `last_of` names the last enumerator, so that
+// core/text/message_reader.hpp can try each value when it parses one.
 template <>
 inline constexpr auto last_of<PaymentStatus> = PaymentStatus::abandoned;
 template <>
@@ -20,6 +22,7 @@ inline constexpr auto last_of<AddressMark> = AddressMark::redeems;
 template <>
 inline constexpr auto last_of<light::Link::Kind> = light::Link::Kind::card;
 
+// These overloads write and parse ids and links, which are strings in a message.
 inline json::value in_json(const TransactionId& id) {
     return json::value(to_hex_reversed(id.view()));
 }

@@ -15,6 +15,8 @@ namespace {
 constexpr std::size_t rule_bytes_max = 40;
 /// Kinds 0 to 4 are the indexes in Question and Reply. Kind 5 is a Refusal, which has no question.
 constexpr std::uint8_t kind_of_servers = 6;
+/// A GetStatus with `scanned` owners has this kind. It also asks for the headers above the
+/// wallet's tip, and for these owners' payments in those blocks. News answers all three.
 constexpr std::uint8_t kind_of_news = 7;
 
 void write_owners(Encoder& out, const std::vector<PublicKeyHash>& owners) {
@@ -35,6 +37,7 @@ struct FieldWriter {
         encode(out, reply.checkpoint);
     }
     void operator()(const GetStatus& question) const {
+        // The kind (`kind_of_news`) tells the reader that this list is present.
         if (!question.scanned.empty()) write_owners(out, question.scanned);
         write_list(out, question.locator);
         write_owners(out, question.owners);

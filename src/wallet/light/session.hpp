@@ -33,7 +33,7 @@ struct Session {
         std::uint64_t number = 0;
         Question question;
         Time asked_at;
-        KeyCounts keys{};  ///< the keys that the wallet watched when it asked
+        KeyCounts keys{};  ///< the keys that the wallet watched in the mempool when it asked
     };
     /// A status at which the server was *synced*: the wallet had its tip, and had scanned up to it.
     struct Synced {

@@ -47,7 +47,7 @@ std::vector<Outgoing> Synchronizer::requests(Time now) {
     std::vector<Outgoing> all;
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         Session& session = sessions_[i];
-        watch_claim(server(i), now);
+        watch_claim(server(i), now);  // blames a server that claims blocks, but does not send them
         // A pause above the maximum means that the clock was set back, so it is ignored.
         const bool is_paused =
             now < session.resting_until && session.resting_until - now <= backoff_pause_max;
@@ -60,6 +60,7 @@ std::vector<Outgoing> Synchronizer::requests(Time now) {
         if (!question || (is_long_poll && (session.open || is_paused))) continue;
         if (is_long_poll) {
             session.resting_until = now + seconds(1);
+            // If this names owners, the reply may be News: a status with new headers and payments.
             status->scanned = owners_for_news(server(i), now);
         }
         session.open = {.number = ++requests_,
@@ -161,6 +162,7 @@ bool Synchronizer::is_settled() const {
     const bool has_synced = !synced_servers(now_).empty();
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         const Session& session = sessions_[i];
+        // A server that `is_ahead` has a status, but claims more work than it has delivered.
         const bool is_retrying = session.failures > 0 && (!session.status || session.is_ahead);
         const bool is_skipped = has_synced && was_silent(stored_.servers[i], now_);
         if (session.open && !session.is_waiting() && !is_retrying && !is_skipped) return false;
@@ -194,12 +196,14 @@ void Synchronizer::rescan() {
 }
 
 // Called after keys were added or handed out, so that the servers are asked for their payments.
+// `has_lacked` says that keys within the gap limit were missing, so no server counts as synced.
 void Synchronizer::follow_keys(bool has_lacked) {
     change_records();
     mark_keys();
     learn_genesis();
     for (Session& session : sessions_) {
         if (has_lacked) session.synced.reset();
+        // Ask for a new status if the last one did not cover all receiving keys handed out.
         if (session.status_keys.front() < keyring_.keys().front().issued)
             session.is_status_old = true;
     }
@@ -260,7 +264,7 @@ const PaymentFacts* Synchronizer::learn(PaymentFacts whole) {
 }
 
 /// If a payment is confirmed, marks the keys that it pays as used, and returns true. A block above
-/// `firm_height` may have cost nearly no work, so it confirms nothing yet.
+/// `firm_height` may have cost nearly no work, so it must not move the gap limit.
 /// Marking a key may derive further keys, which the same payment may pay, so the loop repeats.
 bool Synchronizer::mark_keys_of(const PaymentFacts& payment) {
     const auto confirms = [&](const Sighting& seen) {
@@ -304,7 +308,7 @@ void Synchronizer::forget_above(Height height) {
     change();
     ledger_.reset();
     stored_.recent.reset();
-    stored_.born = std::min(stored_.born, height);
+    stored_.born = std::min(stored_.born, height);  // scans start above `born`
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         stored_.servers[i].height = std::min(stored_.servers[i].height, height);
         Session& session = sessions_[i];

@@ -178,6 +178,7 @@ private:
         return {stored_.servers[index], sessions_[index]};
     }
     [[nodiscard]] const HeaderChain& chain() const { return stored_.chain; }
+    /// Records a server's failure, forgets its status, and backs off.
     void set_back(Session& session, Problem problem, Time now);
     void end_without_answer(Session& session, bool has_waited, Problem problem, Time now);
     const PaymentFacts* learn(PaymentFacts whole);
@@ -191,7 +192,9 @@ private:
     [[nodiscard]] std::optional<Question> next_question(Server server, Time now);
     [[nodiscard]] std::optional<Question> reading_question(Server server);
     [[nodiscard]] std::vector<PublicKeyHash> owners_for_news(Server server, Time now) const;
+    /// Reports a server that claims more work for too long without sending the headers.
     void watch_claim(Server server, Time now);
+    /// Ends a cycle: it may mark the server as synced, and then submits a payment or polls again.
     [[nodiscard]] std::optional<Question> closing_question(Server server, Time now);
     [[nodiscard]] GetStatus status_question(const Session& session, bool waits) const;
     [[nodiscard]] std::optional<Question> headers_question(Session& session) const;
@@ -215,7 +218,9 @@ private:
                                            const Headers& reply);
     [[nodiscard]] Verdict take_payments(Server server, Payments reply);
     [[nodiscard]] Verdict check_page(Server server);
+    /// Counts a reply that brought no progress. After `stalls_max` of them it blames the server.
     [[nodiscard]] static Verdict stall(Server server);
+    /// Restarts the scan, because the server has not linked a payment's block to the chain.
     [[nodiscard]] static Verdict fail_ancestry(Server server);
     [[nodiscard]] bool has_forged(const Session& session) const;
 

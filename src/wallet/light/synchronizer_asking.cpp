@@ -90,6 +90,7 @@ std::vector<PublicKeyHash> Synchronizer::owners_for_news(Server server, Time now
 
 // Runs once the server has delivered all that its status promises, and may mark it as synced.
 // Returns a payment to submit, a request for the list of servers, or the next status request.
+// It also runs during a long poll (`session.open`), so that a new payment need not wait for that.
 std::optional<Question> Synchronizer::closing_question(Server server, Time now) {
     Session& session = server.session;
     // Payments that left the mempool counted as waiting until their block was read, as it now is.
@@ -115,6 +116,7 @@ std::optional<Question> Synchronizer::closing_question(Server server, Time now) 
     }
     if (is_list_due(session, now)) return GetServers{};
     // Long-poll only if the status cannot expire meanwhile. Otherwise ask for a fresh one.
+    // An open long poll needs no such margin: the caller keeps it, and drops the new long poll.
     const Duration age_max = session.open ? status_age_max : status_age_max - wait_max - seconds(5);
     return status_question(session, now - session.status_at <= age_max);
 }

@@ -74,6 +74,7 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
     if (auto* status = std::get_if<Status>(&reply);
         status != nullptr && std::holds_alternative<GetStatus>(question))
         return take_status(server, std::get<GetStatus>(question), std::move(*status));
+    // Each kind of question expects one alternative of Reply. `kind_of` returns its index.
     if (reply.index() != kind_of(question)) return blame(server.known, ProblemKind::malformed);
     if (auto* news = std::get_if<News>(&reply))
         return take_news(server, std::get<GetStatus>(question), std::move(*news), now);
@@ -130,6 +131,7 @@ Synchronizer::Verdict Synchronizer::fail_ancestry(Server server) {
     return blame(server.known, ProblemKind::stale_proof);
 }
 
+// Whether the server's mempool has a payment with a provably wrong key or signature.
 bool Synchronizer::has_forged(const Session& session) const {
     return std::ranges::any_of(session.status->waiting, [&](const Transaction& payment) {
         return !ledger().holds(transaction_id(payment)) && ledger().is_forged(payment);
@@ -164,6 +166,7 @@ Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& 
     for (const Transaction& payment : status.waiting)
         session.refused.erase(transaction_id(payment));
     session.claimed = std::max(session.claimed, status.work);
+    // `status.shared` indexes the first locator block that the server has; 0 is the wallet's tip.
     session.shared = question.locator[status.shared];
     session.lacks_our_tip = status.shared > 0;
     if (session.branch && !session.lacks_our_tip) session.branch.reset();

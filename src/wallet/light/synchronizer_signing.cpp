@@ -22,6 +22,7 @@ Certified check_certified(const Headers& reply, BlockName last, const Epochs& ep
     for (const BlockHeader& header : reply.headers) {
         if (header.previous != last.hash) return Certified::no;
         last = {next(last.height), block_hash(header)};
+        // If the header or `epochs` says that an epoch ends here, a handover must name this block.
         const bool ends_epoch =
             hands_over(header) || epochs.at(next(last.height)).first > last.height;
         if (!ends_epoch) continue;
@@ -63,6 +64,7 @@ Synchronizer::Verdict Synchronizer::take_epochs(Server server, const GetStatus& 
     const Epoch* const asked = own.find(question.shown.value().epoch);
     if (!status.signing || asked == nullptr)
         return unexpected{problem_of(ProblemKind::malformed, server.known.url)};
+    // The server's epochs are ours up to the asked one, unless it has sent its own handovers.
     std::optional theirs{own};
     theirs->cut_at(Height{asked->first.value - 1});
     if (status.signing->handovers)
@@ -122,9 +124,11 @@ std::optional<ProblemKind> Synchronizer::objection_to(const Epochs& theirs,
         is_joining ? theirs.named(own.invited) : theirs.find(own.epochs.current().id);
     const bool has_our_epoch = our_epoch != nullptr;
     if (has_our_epoch && theirs.is_forced_from(our_epoch->first)) return ProblemKind::other_signers;
+    // A server without our epoch must be in one that we know, or its handovers have diverged.
     if (!has_our_epoch && own.epochs.find(theirs.current().id) == nullptr)
         return ProblemKind::other_signers;
     const bool lacks_our_tip = status.shared > 0;  // the locator begins with our tip
+    // A server that lacks our tip or our epoch, and is not simply behind us, has another chain.
     if (lacks_our_tip && status.tip.height >= question.locator.front().height)
         return ProblemKind::other_chain;
     if (!has_our_epoch && (is_joining || status.work > chain().tip().work))

@@ -30,6 +30,8 @@ MempoolReports mempool_of(const std::vector<const Session*>& sessions, std::size
     for (const Session* session : sessions) {
         for (const Transaction& payment : session->status->waiting)
             if (counts(transaction_id(payment), session)) all.waiting.push_back(&payment);
+        // `leaving` is the mempool before the server's last block, which the wallet has yet to
+        // read. `accepted` has the payments that the server has taken since its last status.
         for (const auto& [id, payment] : session->leaving)
             if (counts(id, session)) all.waiting.push_back(&payment);
         for (const TransactionId& id : session->accepted)
@@ -66,6 +68,7 @@ WalletState Synchronizer::state(Time now) const {
         if (is_synced(session, now)) continue;
         if (session.status && session.status->work > chain().tip().work)
             return WalletState::catching_up;
+        // Once a server is synced, another one delays the wallet only by claiming more work.
         if (has_synced) continue;
         if (!session.status || session.is_status_old) return WalletState::catching_up;
         if (!session.scan && now - session.status_at > status_age_max)
@@ -159,7 +162,9 @@ std::optional<Height> Synchronizer::omission_of(std::size_t index) const {
         const auto path = keyring_.path_of(coin.owner);
         return path && path->index < server.keys.at(static_cast<std::size_t>(path->branch));
     };
-    Height& told_below = sessions_[index].told_below;  // a cache: the next search starts here
+    // `told_below` caches where the next search starts: at the first confirmed payment that the
+    // server has not sent, or else after the blocks that were scanned there.
+    Height& told_below = sessions_[index].told_below;
     const Height first = std::max(told_below, next(stored_.born));
     told_below = std::max(first, next(server.height));
     for (const auto& seen : books().graph().seen(first, next(server.height))) {

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+// Finds a command's wallet: in the running node that has it open, or else as a light wallet.
 #include "cli/wallet/backend/wallet_location.hpp"
 
 #include <chrono>
@@ -46,6 +47,7 @@ std::optional<rpc::HttpClient> node_with(const WalletLocation& location,
 
 }  // namespace
 
+// A result of `std::nullopt` means that the caller opens the wallet as a light wallet.
 Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(WalletUse use) const {
     if (wallet.empty()) {
         auto client = connect_to_node(node);
@@ -65,6 +67,8 @@ Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(WalletUse use) 
         auto client = node_with(*this, *file, note.value_or(""));
         if (client && !servers.empty())
             print_warning("--server is not used, because a running node has " + wallet);
+        // A node may still be starting, so poll until `end`. But a wallet with servers does not
+        // wait if the note is empty, because the lock's holder is then probably a light wallet.
         if (client || (has_servers && note->empty()) || std::chrono::steady_clock::now() >= end)
             return client;
     }

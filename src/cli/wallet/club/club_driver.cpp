@@ -76,6 +76,7 @@ Result<std::unique_ptr<ClubDriver>> ClubDriver::open(WalletBackend& wallet,
         if (may_use_cached_books) return club;
         return unexpected{reading.error()};
     }
+    // Only `list` and `decide` go on to read the members' names.
     if (use <= Use::report) return club;
     if (club->treasury().has_handed_over()) {
         return unexpected{input_error(
@@ -132,6 +133,7 @@ Result<void> ClubDriver::follow(const DeviceRecords& device) {
     ClubChain& chain = cache_.chain;
     const std::pair before{chain.tip, chain.owners.size()};
     const ChainSource source = std::bind_front(&WalletBackend::payments_of, &wallet_);
+    // `undone_entries` is a Result: as a condition it tests for success, not for a count above 0.
     auto undone_entries = chain.follow(club_, source, now->tip,
                                        use_ == Use::board ? BooksScope::board : BooksScope::office);
     if (undone_entries.value_or(0) > 0) {
@@ -191,6 +193,7 @@ Result<void> ClubDriver::read() {
         device.voucher_names = voucher_names_in(*rows);
         treasury_.emplace(*books_, cache_.keys, device);
     }
+    // Store in the wallet what the books say of addresses. These are not entries of the register.
     for (const auto& [owner, entry] : treasury().members().new_entries())
         if (auto stored = wallet_.set_entry(address_of(owner, club_.prefix), entry); !stored)
             return stored;

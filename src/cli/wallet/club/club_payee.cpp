@@ -70,6 +70,8 @@ Result<void> check_dues(WalletBackend& wallet, const WalletLocation& location, P
         club_payment((*club)->treasury(), address, amount, 1, [&] { return *statement; });
     if (!bill) return unexpected{bill.error()};
     if (bill->kind != ClubPayment::Kind::dues) return {};
+    // `bill->requested` is the member's debt plus this wallet's booked payments, so it is below the
+    // link's amount if others have paid. `bill->amount` is `amount`, capped at what is left to pay.
     if (bill->requested < payee.requested && bill->amount < amount) {
         return unexpected{input_error(
             fmt::format("{} of these dues was paid from another wallet, by another link or in cash",
@@ -98,6 +100,8 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
     if (!club) return doubt_unread_register(wallet, location.doubts, club.error());
     const Treasury& treasury = (*club)->treasury();
     const Register& club_register = treasury.club_register();
+    // For the treasurer, `with_history({})` returns only the payments of the other treasurers. The
+    // ledger accepts an order id once per payer, so it would not stop a repeat of theirs.
     if (!key.empty() && used_ids(treasury.with_history({})).contains(id_of_key(key, 0)))
         return unexpected{input_error("a former treasurer has paid with this idempotency key",
                                       "for a new payment, use a new key")};
@@ -118,6 +122,7 @@ Result<void> check_with_books(WalletBackend& wallet, const WalletLocation& locat
     if (is_request && club_register.needs_later_version)
         return doubt_unread_books(wallet, payee, location.doubts,
                                   input_error("they need a later version of this program", {}));
+    // A request is for dues if a charge has its topic, and its payee is or was the treasurer.
     if (is_request && club_register.charges.contains(address->topic))
         return check_dues(wallet, location, payee, *address);
     if (!is_sign) return {};

@@ -111,7 +111,7 @@ Result<void> name_address(const MemberFlags& flags, const MemberName& name,
     if (!given) return unexpected{given.error()};
     const std::string prefix = club.treasury().books().club.prefix;
     const KnownMember* const holder = club.treasury().members().at(given->owner);
-    // The books assign an address to the member whose voucher it has redeemed; --not corrects that.
+    // Redeeming a member's voucher only *proposes* an address as hers; --not denies that.
     const bool is_misused = !flags.wrong_member.empty();
     const auto is_under_wrong_name = [&] {
         return holder != nullptr && holder == club.treasury().members().called(flags.wrong_member);

@@ -32,6 +32,7 @@ Result<void> print_code(const OfficeFlags& flags) {
     if (treasury.is_treasurer())
         return unexpected{input_error("this is the treasurer's wallet already",
                                       "run this command with the wallet of the successor")};
+    // A key keeps its role in the register for ever, but a former treasurer may take over again.
     const bool has_other_role = !treasury.club_register().is_free(club.own);
     if (has_other_role && !treasury.has_handed_over()) {
         return unexpected{
@@ -65,11 +66,13 @@ Result<void> hand_over(const OfficeFlags& flags) {
     if (club.treasury().is_treasurer()) {
         club.use_to_decide();  // reads the whole books from now on
         if (const auto seed = club.unlock(); !seed) return unexpected{seed.error()};
+        // `settle` waits until no register entry of this wallet is pending.
         if (auto up_to_date = club.settle(); !up_to_date) return up_to_date;
         drafts = club.treasury().drafts(club.statement());
     }
     if (!drafts) return unexpected{drafts.error()};
     const ClubOrder order{.kind = ClubOrder::Kind::hand_over, .successor = successor};
+    // `told` (--yes) only prints the change. `always` asks, and fails without a terminal.
     const auto consent = flags.is_agreed ? ClubDriver::Asking::told : ClubDriver::Asking::always;
     const auto outcome = club.carry_out(order, consent, *drafts);
     if (!outcome) return unexpected{outcome.error()};

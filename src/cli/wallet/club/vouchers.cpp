@@ -133,7 +133,7 @@ Result<void> collect_orders(Issuer& issuer, const std::vector<ListedRow>& rows, 
     return {};
 }
 
-/// Prints all orders, asks for confirmation, and funds the `unfunded` ones in one payment. If the
+/// Prints all orders, asks only at a terminal, and funds the `unfunded` ones in one payment. If the
 /// wallet may write the club's register, it first adds the new members to that.
 Result<void> fund_vouchers(Issuer& issuer, std::span<const VoucherOrder> orders,
                            std::span<const VoucherOrder> unfunded, const FeeFlags& fee) {

@@ -49,7 +49,7 @@ Result<void> import_light_records(const light::StoredState& stored, WalletDataba
         if (!mark_imported(id.view(), state, *content, database)) continue;
         // `put_found` records that the payment may have a key which this wallet does not know.
         if (content->graph.find(id) == nullptr && !has_key) database.put_found(id);
-        // Only `overrule` can mark a known payment as abandoned.
+        // Unlike `add`, `overrule` also takes the abandoned payment's offer time and height.
         if (payment.is_abandoned) content->graph.overrule(without_blocks(payment));
         content->graph.add(without_blocks(payment));
         database.put(*content->graph.find(id));
