@@ -5,7 +5,7 @@
 
 #include "sim/attacks/make_attack.hpp"
 #include "sim/attacks/support/honest_twin.hpp"
-#include "web/run_json.hpp"
+#include "web/run_summary.hpp"
 
 namespace bezant::web {
 

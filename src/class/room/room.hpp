@@ -165,7 +165,7 @@ private:
     void seat_people_first();
     void split();
     void heal();
-    // room_json.cpp
+    // room_views.cpp
     [[nodiscard]] Weights weights() const;
     [[nodiscard]] std::optional<page::Team> shown_team(const Weights& weights) const;
     [[nodiscard]] std::optional<page::EndedTeam> ended_team() const;

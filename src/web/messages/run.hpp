@@ -168,7 +168,7 @@ BOOST_DESCRIBE_STRUCT(Result, (),
                        is_balanced, tips, height, attack, figures))
 
 /// GET api/run?run=R&events=N&blocks=N&payments=N&transfers=N gives what is new since the page had
-/// so many of each.
+/// these numbers of items.
 struct Part {
     Omitted<Written<World>> world{};  ///< only in the first part
     Written<std::vector<Event>> events{};

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "web/run_json.hpp"
+#include "web/run_summary.hpp"
 
 namespace bezant::live {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "web/run_json.hpp"
+#include "web/run_summary.hpp"
 
 #include <fmt/format.h>
 
