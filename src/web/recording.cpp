@@ -44,8 +44,11 @@ void Recording::add_payment(const page::Payment& payment) {
 }
 
 void Recording::add_event(Duration at, Written<page::Happening> event) {
+    // This is the JSON of a page::Event, without a copy of the event.
+    json::value time = page_json(decltype(page::Event::second){at});
+    const json::value whole = joined_objects(std::move(event.json), std::move(time));
     exclusively_([&] {
-        events_.values.add(page_json(page::Event{std::move(event), {at}}));
+        events_.values.add(whole);
         events_.at.push_back(at);
         now_ = at;
     });

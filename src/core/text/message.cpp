@@ -18,7 +18,8 @@ std::string name_in(Dialect dialect, std::string_view member) {
 }
 
 void add_member(json::object& object, Dialect dialect, const char* name, json::value value) {
-    object[name_in(dialect, name)] = std::move(value);
+    if (object.empty()) object.reserve(8);  // a run records millions of small messages
+    object.emplace(name_in(dialect, name), std::move(value));
 }
 
 json::value joined_objects(json::value first, json::value second) {
